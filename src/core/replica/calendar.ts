@@ -25,6 +25,10 @@ export class Calendar {
   /** Wall-clock time minus the cluster's clock, as measured locally. Used when `#agreedMs` is too far off. */
   #ownMs = Number.POSITIVE_INFINITY;
 
+  get dateMs(): number | null {
+    return this.#dateMs;
+  }
+
   /** Records the wall-clock time, in whole ms since 1970. Must be called on every clock update. */
   setDate(dateMs: number | null): void {
     this.#dateMs = dateMs;

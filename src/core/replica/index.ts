@@ -2,6 +2,7 @@
 
 export { outOfMemoryText } from '../kv/index.ts';
 export type { AdminAnswer, AdminRequest } from './admin-request.ts';
+export { type ClockMark, logTimeAfter } from './clock-mark.ts';
 export type { Effects, UncertainWrites } from './effects.ts';
 export { failureText } from './failure-text.ts';
 export type { Input } from './input.ts';

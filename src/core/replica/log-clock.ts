@@ -3,17 +3,15 @@
  * advances only with entries. This clock runs in between, to timestamp new entries and to answer TTL.
  *
  * Invariant, kept on every node because any may become leader: the clock never exceeds the timestamp of an entry in its
- * log by more than that entry's age. So no key expires early. The clock can fall behind, by the delay of the leader's
- * last message and by any time during which no node runs.
+ * log by more than that entry's age. So no key expires early. The clock can fall behind by the delay of the leader's
+ * last message. clock-mark.ts counts the time during which a node is down.
  *
  * A follower adopts its leader's time, even if that sets the follower's estimate back. A follower cannot tell whether
  * its clock is really ahead or the leader's message was only delayed. If the follower kept an estimate that was ahead,
  * it could later become the leader and expire a key early, such as a client's lock.
  *
- * While any key has a TTL, an idle leader appends a timestamp entry twice a second. When all nodes restart, log time
- * resumes from the last entry. If the leader logged the time only when a key was due, frequent restarts or leader
- * changes could keep that key alive forever. For example, a key with a TTL of 60 s would never expire in an idle
- * cluster that restarts every 50 s.
+ * While any key has a TTL, an idle leader appends a timestamp entry twice a second. That keeps the nodes' clock marks
+ * current, and tells a backup, or a node that has lost its mark, what the time was.
  */
 
 import { decodeLogTime } from '../kv/index.ts';
@@ -47,7 +45,7 @@ export class LogClock {
     return this.#extrapolate(this.#reading);
   }
 
-  /** Moves the clock forward to `logTimeMs`, which must be a log entry's timestamp. Never moves it back. */
+  /** Moves the clock forward to `logTimeMs`, from a log entry or a clock mark. Never moves it back. */
   raise(logTimeMs: number): void {
     if (logTimeMs > this.nowMs) this.#reading = { logTimeMs, atMs: this.#raft.nowMs };
   }

@@ -48,9 +48,12 @@ export class ReadBudget {
       this.#postponed.push(request);
       return null;
     }
-    const reply = wasLong
-      ? machine.read(command, nowMs, dateAheadMs)
-      : machine.readIfShort(command, nowMs, dateAheadMs, trialSteps);
+    const read = () =>
+      wasLong
+        ? machine.read(command, nowMs, dateAheadMs)
+        : machine.readIfShort(command, nowMs, dateAheadMs, trialSteps);
+    // A local read waits for no leader to remove expired keys, so it hides them, as a Redis replica does.
+    const reply = request.client.readMode === 'local' ? machine.asOf(nowMs, read) : read();
     const steps = machine.takeSteps();
     this.#keysLeft -= command.args.length + steps / stepsPerKey;
     if (steps > 0 && this.#isOverdue()) this.#keysLeft = 0;

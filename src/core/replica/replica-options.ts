@@ -51,7 +51,7 @@ export const defaultReplicaOptions: Omit<ReplicaOptions, 'id' | 'prngSeed'> = {
 };
 
 /**
- * While any key has a TTL, the leader appends a timestamped entry at least this often. When all nodes restart, the
- * cluster's clock resumes from the last timestamp, so this bounds how far it falls back and extends TTLs.
+ * While any key has a TTL, the leader appends a timestamped entry at least this often. A restored cluster counts from
+ * the last timestamp in its backup, so this bounds by how much that extends TTLs.
  */
 export const logTimeLagMsMax = 500;

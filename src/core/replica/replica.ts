@@ -26,6 +26,7 @@ import {
 } from '../raft/index.ts';
 import type { AdminAnswer } from './admin-request.ts';
 import { Calendar } from './calendar.ts';
+import { type ClockMark, ClockMarks, logTimeAfter } from './clock-mark.ts';
 import type { Effects } from './effects.ts';
 import { EntryApplier } from './entry-applier.ts';
 import type { Input } from './input.ts';
@@ -71,6 +72,7 @@ export class Replica {
   #machine: StateMachine;
   readonly #snapshotSchedule: SnapshotSchedule;
   readonly #logClock: LogClock;
+  readonly #clockMarks = new ClockMarks();
   readonly #calendar = new Calendar();
   readonly #onApplied = (entry: Entry, reply: Reply) => this.#applied(entry, reply);
   /**
@@ -78,8 +80,8 @@ export class Replica {
    * parts (see `#proceed`).
    */
   #hasWork = true;
-  /** The log time at which the latest hang of the whole cluster ended, or 0. */
-  #hangEndMs = 0;
+  /** The log time at which the latest gap in the log's timestamps ended: a hang, or a time without a leader. */
+  #gapEndMs = 0;
 
   /** Starts from what was on disk: Raft's `durable` state, and the state machine restored from the snapshot. */
   constructor(
@@ -179,7 +181,22 @@ export class Replica {
   /** @internal Reports that all nodes were frozen for `ms`, during which their clocks stood still. Keys expire by then. */
   hangEnded(ms: number): void {
     this.#logClock.skip(ms);
-    this.#hangEndMs = this.logTimeMs;
+    this.#gapEndMs = this.logTimeMs;
+  }
+
+  /**
+   * Returns a mark to store ahead of `Effects.persist`, or null if the stored one still holds. With it, `resumeClock`
+   * lets keys expire while the node is down.
+   */
+  takeClockMark(): ClockMark | null {
+    const dateMs = this.#calendar.dateMs ?? this.#state.nowMs;
+    return this.#clockMarks.take(this.#state, this.logTimeMs, dateMs);
+  }
+
+  /** Counts the `passedMs` since this node stored `mark`, up to its last reading of the clock. Call it at the start. */
+  resumeClock(mark: ClockMark, passedMs: number): void {
+    if (mark.lastTerm === this.#state.log.lastTerm)
+      this.#logClock.raise(logTimeAfter(mark, passedMs));
   }
 
   /** Handles one input, such as a message or a request. The next `takeEffects` returns the resulting I/O. */
@@ -440,6 +457,7 @@ export class Replica {
   #applied(entry: Entry, reply: Reply): void {
     const { index, kind } = entry;
     this.#snapshotSchedule.applied(entry);
+    if (kind === 'noop') this.#gapEndMs = this.logTimeMs;
     if (kind === 'command') {
       const request = this.#writes.take(entry);
       this.#logClock.raise(this.#machine.logTimeMs);
@@ -453,7 +471,7 @@ export class Replica {
 
   /**
    * Keys expire only when an entry advances log time. So a read must wait for such an entry if a key has expired during a
-   * hang, or its client could see a lock that ran out long ago.
+   * hang or an outage, or its client could see a lock that ran out long ago.
    */
   #readUnlessStale(request: Request, applied: LogIndex, deadlineMs: number): void {
     if (!this.#hasOverdueKeys() || request.client.readMode === 'local') this.#read(request);
@@ -462,9 +480,9 @@ export class Replica {
 
   #hasOverdueKeys(): boolean {
     const { logTimeMs, keyspace } = this.#machine;
-    if (logTimeMs >= this.#hangEndMs) return false;
+    if (logTimeMs >= this.#gapEndMs) return false;
     // A leader that was dead during the hang has not counted it, and may have set this node's clock back.
-    const endMs = Math.min(this.#hangEndMs, this.logTimeMs);
+    const endMs = Math.min(this.#gapEndMs, this.logTimeMs);
     return logTimeMs < endMs && (keyspace.nextDeadlineMs ?? Infinity) <= endMs;
   }
 

@@ -28,6 +28,8 @@ export interface Behaviour {
   readonly checksChanges: boolean;
   /** Whether a lesson may have moved the clock forward while time was stopped. */
   readonly passesStoppedTime: boolean;
+  /** Whether keys go on expiring while all nodes are down. */
+  readonly countsDowntime: boolean;
 }
 
 const version8: Behaviour = {
@@ -39,8 +41,13 @@ const version8: Behaviour = {
   reportsDiskWaits: true,
   checksChanges: true,
   passesStoppedTime: true,
+  countsDowntime: true,
 };
-const version7: Behaviour = { ...version8, ruleSets: allRuleSets.slice(0, 7) };
+const version7: Behaviour = {
+  ...version8,
+  ruleSets: allRuleSets.slice(0, 7),
+  countsDowntime: false,
+};
 const version6: Behaviour = {
   ...version7,
   replicaClass: Version6Replica,

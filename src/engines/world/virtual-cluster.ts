@@ -35,6 +35,7 @@ export abstract class VirtualCluster<Node extends VirtualNode, Kind extends stri
 
   /** Begins a write, which is synced after `ms`. */
   write(node: Node, persist: Persist, ms: number): void {
+    node.clockMark = node.replica?.takeClockMark() ?? node.clockMark;
     this.queue.add(this.nowMs + ms, 'written', node, node.disk.begin(persist));
     if (!this.reportsDiskWaits || !node.replica) return;
     const intervalMs = diskWaitIntervalMs(node.replica.raftState.options);

@@ -7,7 +7,7 @@ import {
   newMemoryDisk,
   nodeId,
 } from '../../core/raft/index.ts';
-import type { Input, Replica } from '../../core/replica/index.ts';
+import type { ClockMark, Input, Replica } from '../../core/replica/index.ts';
 
 /** The largest number of messages that wait for a paused or busy node. Further ones are lost. */
 const inboxMessagesMax = 200;
@@ -17,6 +17,8 @@ export class VirtualNode {
   readonly index: number;
   readonly id: NodeId;
   disk: MemoryDisk;
+  /** Like the disk, it survives the node's death. */
+  clockMark: ClockMark | null = null;
   replica: Replica | null = null;
   /** The incarnation number, incremented at each death. Events of an earlier incarnation are dropped. */
   incarnation = 0;

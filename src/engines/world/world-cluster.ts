@@ -108,6 +108,9 @@ export class WorldCluster extends VirtualCluster<WorldNode> {
       this.nowMs,
       machineOn(node.disk, new StateMachine(undefined, undefined, undefined, behaviour.ruleSets)),
     );
+    const { clockMark } = node;
+    if (clockMark && behaviour.countsDowntime)
+      replica.resumeClock(clockMark, this.nowMs - clockMark.nowMs);
     node.replica = replica;
     this.scheduleTick(node, replica);
     return replica;

@@ -4,8 +4,14 @@
  */
 
 import { crc32cOfString, LetoError, toErrorData } from '../../core/base/index.ts';
-import { entryFailure, StateMachine, StateMachineRestorer } from '../../core/kv/index.ts';
+import {
+  encodeTime,
+  entryFailure,
+  StateMachine,
+  StateMachineRestorer,
+} from '../../core/kv/index.ts';
 import { beforeLog, type Entry } from '../../core/raft/index.ts';
+import { type ClockMark, logTimeAfter } from '../../core/replica/index.ts';
 import {
   type BackupHeader,
   BackupReader,
@@ -22,11 +28,16 @@ const chunkBytesMax = 120 * 1024;
 export class Replay implements StateVisitor {
   readonly #restorer = new StateMachineRestorer();
   #machine: StateMachine | null = null;
+  clockMark: ClockMark | null = null;
 
   /** The state machine; an empty one when the folder holds neither a snapshot nor entries. */
   get machine(): StateMachine {
     this.#machine ??= new StateMachine();
     return this.#machine;
+  }
+
+  takeClockMark(mark: ClockMark): void {
+    this.clockMark = mark;
   }
 
   takeChunk(data: string, isLast: boolean): void {
@@ -107,8 +118,14 @@ export async function backupFolder(
   const end = await visitState(folder, replay, beforeIndex);
   if (end.index === beforeLog) throw noState(folder);
   const header = { ...end, ...source };
+  // A restore counts the time since `takenAt`, so the time for which the node has been down is counted here.
+  const { clockMark: mark, machine } = replay;
+  if (mark && mark.lastTerm >= end.term) {
+    const logTimeMs = logTimeAfter(mark, Date.parse(source.takenAt) - mark.dateMs);
+    machine.apply(encodeTime(Math.max(logTimeMs, machine.logTimeMs)));
+  }
   await writer.begin(header);
-  const slices = replay.machine.beginSnapshot();
+  const slices = machine.beginSnapshot();
   for (let checksum = 0, isWhole = false; !isWhole;) {
     const { data, isLast } = slices.take(chunkBytesMax);
     checksum = crc32cOfString(data, checksum);
@@ -134,8 +151,8 @@ export async function restoreBackup(
 ): Promise<BackupContent> {
   const backup = await BackupReader.open(file);
   try {
-    const keys = await countKeys(file, backup);
-    for (const node of nodesOf(backup.header)) await restoreFolder(node, backup);
+    const { size: keys, logTimeMs } = (await restoreWhole(file, backup)).keyspace;
+    for (const node of nodesOf(backup.header)) await restoreFolder(node, backup, logTimeMs);
     return { ...backup.header, keys };
   } finally {
     await backup.close();
@@ -148,9 +165,9 @@ async function restoreState(backup: BackupReader): Promise<StateMachine> {
   return restorer.finish();
 }
 
-async function countKeys(file: string, backup: BackupReader): Promise<number> {
+async function restoreWhole(file: string, backup: BackupReader): Promise<StateMachine> {
   try {
-    return (await restoreState(backup)).keyspace.size;
+    return await restoreState(backup);
   } catch (error) {
     if (!(error instanceof LetoError) || error.code !== 'LETO_DATA_FOREIGN') throw error;
     // A newer release wrote the snapshot. Reword the error, whose advice is meant for a running cluster member.

@@ -2,6 +2,7 @@
 
 import type { ClusterClock } from '../../core/control/index.ts';
 import type { Replica } from '../../core/replica/index.ts';
+import type { StoredClockMark } from '../storage/index.ts';
 
 export class ClockReader {
   readonly #clock: ClusterClock;
@@ -41,5 +42,27 @@ export class ClockReader {
     const { hungMs } = this.#clock;
     if (hungMs > this.#knownHungMs) replica.hangEnded(hungMs - this.#knownHungMs);
     this.#knownHungMs = hungMs;
+  }
+
+  /** Returns the mark to store ahead of the replica's write, if one is due. Its `nowMs` includes hangs. */
+  takeMark(replica: Replica): StoredClockMark | null {
+    const mark = replica.takeClockMark();
+    return mark && { ...mark, nowMs: mark.nowMs + this.#knownHungMs, clockId: this.#clock.id };
+  }
+
+  /**
+   * Tells a new replica how long ago it stored `mark`. The cluster's clock measures that if it has outlived the node, so
+   * that time which a user has stopped does not count.
+   */
+  resume(replica: Replica, mark: StoredClockMark): void {
+    // The date is read first, so that a delay between the two readings makes no key expire early.
+    const dateMs = this.#dateMs();
+    const { nowMs, id } = this.#clock;
+    replica.handle({ type: 'clock', nowMs, dateMs });
+    const isSameClock = mark.clockId === id;
+    replica.resumeClock(
+      mark,
+      isSameClock ? nowMs + this.#knownHungMs - mark.nowMs : dateMs - mark.dateMs,
+    );
   }
 }

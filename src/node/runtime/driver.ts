@@ -23,6 +23,7 @@ import {
   type SnapshotDrop,
 } from '../../core/raft/index.ts';
 import type { AdminAnswer, Answer, Effects, Input, Replica } from '../../core/replica/index.ts';
+import type { StoredClockMark } from '../storage/index.ts';
 import { ClockReader } from './clock-reader.ts';
 import { type DriverRequest, GatheredRequests } from './gathered-requests.ts';
 import type { HeldMessages } from './held-messages.ts';
@@ -31,7 +32,11 @@ import type { HeldMessages } from './held-messages.ts';
 export interface EffectHandlers {
   /** Called after a batch of inputs but before the resulting I/O, so that observers see the new state first. */
   turnTaken(effects: Effects): void;
-  persist(persist: Persist, onPersisted: (snapshotDrop?: SnapshotDrop | null) => void): void;
+  persist(
+    persist: Persist,
+    onPersisted: (snapshotDrop?: SnapshotDrop | null) => void,
+    clockMark: StoredClockMark | null,
+  ): void;
   send(messages: readonly Message[]): void;
   answer(answers: readonly Answer[]): void;
   answerAdmin(answers: readonly AdminAnswer[]): void;
@@ -142,7 +147,9 @@ export class Driver {
     this.#raft = replica.raftState;
   }
 
-  start(): void {
+  /** `clockMark` is the one that the node stored before it went down. */
+  start(clockMark: StoredClockMark | null = null): void {
+    if (clockMark) this.#clockReader.resume(this.#replica, clockMark);
     this.#isRunning = true;
     this.#setTimer();
   }
@@ -376,10 +383,11 @@ export class Driver {
     else this.#startDiskWaitTimer();
     this.#isWriting = true;
     this.#diskTasks += 1;
-    this.#effectHandlers.persist(persist, (snapshotDrop = null) => {
+    const onPersisted = (snapshotDrop: SnapshotDrop | null = null) => {
       this.#isWriting = false;
       this.#pushFromDisk({ type: 'persisted', snapshotDrop });
-    });
+    };
+    this.#effectHandlers.persist(persist, onPersisted, this.#clockReader.takeMark(this.#replica));
   }
 
   /** Times a write by counting intervals, so that a pause of this thread counts as one, however long it is. */

@@ -29,6 +29,7 @@ import {
   noTerm,
   type Persist,
   type RaftEvent,
+  type SnapshotDrop,
 } from '../../core/raft/index.ts';
 import {
   type AdminAnswer,
@@ -220,14 +221,15 @@ export class Node {
     const disk = this.#disk;
     const handlers: EffectHandlers = {
       turnTaken: (effects) => this.#turnTaken(effects),
-      persist: (persist: Persist, onPersisted) => {
+      persist: (persist: Persist, onPersisted, clockMark) => {
         const onSynced = this.#telemetry.timedSync((ms) => this.#metrics?.observeSync(ms));
-        disk.persist(persist, (drop) => {
+        const onWritten = (drop: SnapshotDrop | null) => {
           onSynced();
           if (drop === 'failed')
             this.#telemetry.warn('a snapshot was dropped: the disk is full or failing');
           this.#driver.promptly(() => onPersisted(drop));
-        });
+        };
+        disk.persist(persist, onWritten, clockMark);
       },
       send: (messages) => this.#network?.transport.send(messages),
       answer: (answers) => {
@@ -258,7 +260,7 @@ export class Node {
     this.#ports = { respPort, raftPort: this.#network.raftPort, httpPort };
     this.#network.updateConfiguration(this.#replica.raftState.configuration);
     this.#rowWriter?.write(this.#replica.raftState);
-    this.#driver.start();
+    this.#driver.start(this.#disk.clockMark);
     const { id, advertised } = this.#settings;
     if (advertised)
       this.#driver.push({ type: 'nodeAddress', node: id, address: formatAddress(advertised.raft) });

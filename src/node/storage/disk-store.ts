@@ -24,6 +24,7 @@ import { waitOutShortage } from './files/descriptor-shortage.ts';
 import { type DiskChange, FaultyDisk } from './files/faulty-disk.ts';
 import { chunkKey, type Database, metaKey, openDatabase } from './leveldb/database.ts';
 import { encodeMeta, newMeta } from './leveldb/meta-record.ts';
+import { ClockMarkFile, readClockMark, type StoredClockMark } from './log/clock-mark-file.ts';
 import {
   type EncodedPersist,
   type EncodedSnapshotPersist,
@@ -59,6 +60,7 @@ export class DiskStore implements LogStore {
   readonly #disk: FaultyDisk;
   readonly #chunkFiles: ChunkFiles;
   readonly #mark: SyncedMark;
+  readonly #clockMark: ClockMarkFile;
   readonly #writer = new ByteWriter();
   #content: StoreContent;
   #log: SegmentLog;
@@ -72,6 +74,7 @@ export class DiskStore implements LogStore {
     this.#content = content;
     this.#log = log;
     this.#mark = mark;
+    this.#clockMark = new ClockMarkFile(location);
     this.#markSynced();
   }
 
@@ -208,12 +211,23 @@ export class DiskStore implements LogStore {
     return await this.#runWrite(async () => {
       await this.#disk.wait();
       this.#checkNotCopiedOver();
+      if (persist.clockMark) this.writeClockMark(persist.clockMark);
       if (persist.hardState || persist.runs.length > 0)
         await this.#disk.write(await this.#log.append(persist, this.#disk.onShortage));
       const drop = snapshot && (await this.#writeSnapshot(snapshot));
       if (!this.#disk.hasUnsynced) this.#log.release(this.#content.meta.start);
       return drop;
     });
+  }
+
+  readClockMark(): StoredClockMark | null {
+    return readClockMark(this.#location);
+  }
+
+  /** @throws {LetoError} LETO_DISK_FAILED if the folder is no longer in its place */
+  writeClockMark(mark: StoredClockMark): void {
+    this.#mark.checkPlace();
+    this.#clockMark.write(mark);
   }
 
   /** @throws {LetoError} LETO_DISK_FAILED if a file in use, apart from LevelDB's, is no longer in its place */
@@ -270,6 +284,7 @@ export class DiskStore implements LogStore {
   async close(): Promise<void> {
     await this.#log.close();
     this.#chunkFiles.close();
+    this.#clockMark.sync();
     this.#mark.close();
     await this.#database.close();
   }

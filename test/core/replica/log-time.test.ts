@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { n1 } from '../raft/node.ts';
+import { n1, n2 } from '../raft/node.ts';
 import { bulk, connection, missing, type ReplicaNode, threeReplicas } from './replica-node.ts';
 
 test('in an idle cluster a key expires on every node when it is due', () => {
@@ -78,11 +78,57 @@ test('leader changes do not extend the TTL of a key', () => {
   for (const node of cluster.members) assert.equal(node.value('k'), undefined);
 });
 
-test('a key expires at most one second late if all nodes restart during its TTL', () => {
+test('the time for which all nodes were down counts, and no read sees a key that has expired in it', () => {
+  const cluster = threeReplicas();
+  cluster.leader.send(connection(), 'set lock a px 8000');
+  cluster.leader.send(connection(), 'set k v px 20000');
+  cluster.advance(100);
+  for (const node of cluster.members) node.restart(9000);
+  const reads = cluster.members.map((node) => [node, node.send(connection(), 'get lock')] as const);
+  cluster.elect(n1);
+  cluster.advance(1500);
+  for (const [node, read] of reads) {
+    assert.deepEqual(node.outcome(read), missing);
+    const leftMs = lifetimeMs(node);
+    assert.ok(leftMs >= 9400 && leftMs < 9500, `${node.id} says ${leftMs}`);
+  }
+});
+
+test('a node ignores a clock mark from before the last term of its log', () => {
+  const cluster = threeReplicas();
+  const stale = cluster.members.map(({ clockMark }) => clockMark);
+  cluster.elect(n2);
+  cluster.leader.send(connection(), 'set k v px 8000');
+  cluster.advance(100);
+  for (const [at, node] of cluster.members.entries()) {
+    node.clockMark = stale[at] ?? assert.fail();
+    node.restart(9000);
+  }
+  cluster.advance(1500);
+  for (const node of cluster.members) assert.equal(node.value('k'), 'v');
+});
+
+test('a local read does not see an expired key, even if no leader has removed it', () => {
+  const cluster = threeReplicas();
+  cluster.leader.send(connection(), 'set k v px 1000');
+  cluster.advance(100);
+  const follower = cluster.member(n2);
+  cluster.isolate(n2);
+  cluster.advance(500);
+  assert.ok(lifetimeMs(follower) > 0);
+  cluster.advance(600);
+  assert.equal(follower.value('k'), 'v');
+  assert.equal(lifetimeMs(follower), -2);
+});
+
+test('a key expires at most one second late if all nodes restart without their clock marks', () => {
   const cluster = threeReplicas();
   cluster.leader.send(connection(), 'set k v px 20000');
   cluster.advance(15_000);
-  for (const node of cluster.members) node.restart();
+  for (const node of cluster.members) {
+    node.clockMark = null;
+    node.restart();
+  }
   cluster.advance(6000);
   for (const node of cluster.members) assert.equal(node.value('k'), undefined);
 });

@@ -28,6 +28,7 @@ import {
   type AdminAnswer,
   type AdminRequest,
   type Answer,
+  type ClockMark,
   defaultReplicaOptions,
   type Effects,
   type Outcome,
@@ -76,6 +77,7 @@ export class ReplicaNode implements Member {
   readonly events: RaftEvent[] = [];
   readonly uncertain: UncertainWrites[] = [];
   replica: Replica;
+  clockMark: ClockMark | null = null;
   /**
    * The versions of the command rules that the node supports after its next restart. A test changes them to simulate an
    * upgrade.
@@ -158,6 +160,7 @@ export class ReplicaNode implements Member {
       this.replica.handle({ type: 'chunk', request, chunk });
     }
     if (effects.persist) {
+      this.clockMark = this.replica.takeClockMark() ?? this.clockMark;
       const snapshotDrop = effects.persist.snapshot?.isOptional ? this.snapshotDrop : null;
       this.store.write(snapshotDrop ? { ...effects.persist, snapshot: null } : effects.persist);
       this.replica.handle({ type: 'persisted', snapshotDrop });
@@ -189,11 +192,13 @@ export class ReplicaNode implements Member {
     return this.replica.machine.store.get(key);
   }
 
-  /** Restarts the node as after a crash: its memory is lost, and it gets a new random seed. */
-  restart(): void {
+  /** Restarts the node as after a crash: its memory is lost, and it gets a new random seed. The test's clock skips `downMs`. */
+  restart(downMs = 0): void {
     const options = { ...this.options, prngSeed: this.options.prngSeed + 1000 };
     const { nowMs } = this.state;
     this.replica = new Replica(options, this.store.state, nowMs, restore(this));
+    if (this.clockMark)
+      this.replica.resumeClock(this.clockMark, downMs + nowMs - this.clockMark.nowMs);
   }
 }
 

@@ -230,7 +230,7 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
   }
 
   protected start(node: SimNode): void {
-    node.clock = this.time?.begin(node) ?? this.#newPrivateClock();
+    node.clock = this.time?.begin(node) ?? this.#newPrivateClock(node);
     const { replica: limits, mixesPreVote } = this.settings;
     // The spread `...limits` is deliberately not the first property. If it were, V8 would give each options object a
     // different hidden class, which is slow.
@@ -249,16 +249,20 @@ export abstract class Cluster extends VirtualCluster<SimNode, SimEventKind> {
       nowMs,
       machineOn(node.disk, firstMachine(this.settings)),
     );
+    if (node.clockMark)
+      replica.resumeClock(node.clockMark, node.clock.msSince(node.clockMark, this.nowMs));
     node.replica = replica;
     this.checkers.afterStart(node, replica);
     this.scheduleTick(node, replica);
   }
 
-  #newPrivateClock(): NodeClock {
+  #newPrivateClock(node: SimNode): NodeClock {
     const { clockDriftMax, driftsMost } = this.settings.driver;
     const share = this.prng.next() * 2 - 1;
     const rate = 1 + (driftsMost ? Math.sign(share) : share) * clockDriftMax;
-    return new PrivateClock(this.nowMs, this.prng.next() * 1000, rate);
+    const startMs = this.prng.next() * 1000;
+    node.dateErrorMs ??= startMs;
+    return new PrivateClock(this.nowMs, startMs, rate, node.dateErrorMs);
   }
 
   /** Ends all faults of the node, and restarts it if it is dead. */

@@ -1,7 +1,7 @@
 /** The clocks that nodes read. shared-time.ts changes the time of a whole cluster. */
 
 import type { ClusterClock } from '../../../src/core/control/index.ts';
-import type { Replica } from '../../../src/core/replica/index.ts';
+import type { ClockMark, Replica } from '../../../src/core/replica/index.ts';
 import { ClockReader } from '../../../src/node/runtime/clock-reader.ts';
 
 /** The date at the beginning of a simulation, in ms since 1970. */
@@ -15,6 +15,8 @@ export interface NodeClock {
   worldMsUntil(clockMs: number, worldMs: number): number;
   /** Tells the replica the current time before it handles a batch of inputs. */
   update(replica: Replica, worldMs: number): void;
+  /** Returns how long ago an earlier run of the node stored `mark`. */
+  msSince(mark: ClockMark, worldMs: number): number;
   /** The last date that was passed to the replica, in ms since 1970. */
   readonly lastDateMs: number;
   /** True when the shared clock was changed or a node was paused, and this node's replica has not been told yet. */
@@ -25,19 +27,19 @@ export interface NodeClock {
 
 /**
  * The clock of a node on a separate machine. It starts at a random value, and runs slightly fast or slow. It keeps
- * running while the node is paused, so the node sees it jump afterwards. The node's wall clock is off by the same
- * random starting value.
+ * running while the node is paused, so the node sees it jump afterwards. The node's wall clock is off by a
+ * random amount, which a restart keeps.
  */
 export class PrivateClock implements NodeClock {
   readonly wasDisturbed = false;
   lastDateMs = startDateMs;
   readonly #bornAtMs: number;
   #startMs: number;
-  /** How far the date has been adjusted relative to the monotonic clock. */
-  #dateSetMs = 0;
+  #dateErrorMs: number;
   readonly #rate: number;
 
-  constructor(bornAtMs: number, startMs: number, rate: number) {
+  constructor(bornAtMs: number, startMs: number, rate: number, dateErrorMs: number) {
+    this.#dateErrorMs = dateErrorMs;
     this.#bornAtMs = bornAtMs;
     this.#startMs = startMs;
     this.#rate = rate;
@@ -49,7 +51,7 @@ export class PrivateClock implements NodeClock {
   /** Moves the monotonic clock forward. The date may stay the same, go back or move forward. */
   jump(byMs: number): void {
     this.#startMs += byMs;
-    this.#dateSetMs += ((Math.floor(byMs) % 4) - 2) * byMs;
+    this.#dateErrorMs += ((Math.floor(byMs) % 4) - 1) * byMs;
   }
 
   at(worldMs: number): number {
@@ -60,8 +62,16 @@ export class PrivateClock implements NodeClock {
     return (clockMs - this.at(worldMs)) / this.#rate;
   }
 
+  msSince({ dateMs }: ClockMark, worldMs: number): number {
+    return this.#dateAt(worldMs) - dateMs;
+  }
+
+  #dateAt(worldMs: number): number {
+    return startDateMs + Math.floor(worldMs + this.#dateErrorMs);
+  }
+
   update(replica: Replica, worldMs: number): void {
-    this.lastDateMs = startDateMs + Math.floor(worldMs + this.#startMs + this.#dateSetMs);
+    this.lastDateMs = this.#dateAt(worldMs);
     replica.handle({ type: 'clock', nowMs: this.at(worldMs), dateMs: this.lastDateMs });
   }
 }
@@ -96,6 +106,10 @@ export class SharedClock implements NodeClock {
   worldMsUntil(clockMs: number): number {
     const leftMs = clockMs - this.#clock.nowMs;
     return this.#clock.isStopped ? Number.POSITIVE_INFINITY : leftMs / this.#clock.speed;
+  }
+
+  msSince({ nowMs }: ClockMark): number {
+    return this.#clock.nowMs - nowMs;
   }
 
   update(replica: Replica): void {

@@ -17,7 +17,9 @@ export class SimNode extends VirtualNode {
   wipedAtSequence = 0;
   /** How often its disk has lost synced entries, and the highest index among them. */
   readonly lostTails = { count: 0, lastIndex: 0 };
-  clock: NodeClock = new PrivateClock(0, 0, 1);
+  clock: NodeClock = new PrivateClock(0, 0, 1, 0);
+  /** How far its host's wall clock is off. Drawn at its first start. */
+  dateErrorMs: number | null = null;
   /** The end of its latest pause. */
   pausedUntilMs = 0;
   /**
@@ -55,6 +57,7 @@ export class SimNode extends VirtualNode {
     const { writeNumber } = this.disk;
     this.disk = newMemoryDisk(noMembers);
     this.disk.writeNumber = writeNumber;
+    this.clockMark = null;
     this.diskNumber += 1;
     this.wipedAtSequence = sequence;
   }

@@ -33,6 +33,8 @@ export interface Operation extends Request {
   outcome: Outcome | null;
   /** The highest committed index when it was answered. */
   answeredAtIndex: number;
+  /** The node's log time when it answered. */
+  answeredAtLogTimeMs: number;
 }
 
 /**
@@ -89,6 +91,7 @@ export function newOperation(
     status: 'open',
     outcome: null,
     answeredAtIndex: 0,
+    answeredAtLogTimeMs: 0,
   };
   connection.operations.push(operation);
   return operation;

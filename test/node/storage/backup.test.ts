@@ -154,7 +154,7 @@ test('restoring a backup initializes the data folder, and a damaged backup leave
   const options = dataOptions(join(folder, 'n1'), { isNew: false });
   const restore = async () => {
     const backup = await BackupReader.open(path);
-    await restoreFolder(options, backup).finally(() => backup.close());
+    await restoreFolder(options, backup, 0).finally(() => backup.close());
   };
   const whole = readFileSync(path);
   writeFileSync(path, whole.subarray(0, -1));

@@ -20,7 +20,7 @@ export const groups = {
     codec: ['base', 'raft'],
     resp: ['base'],
     client: ['base', 'control', 'resp'],
-    storage: ['base', 'raft', 'control', 'platform', 'codec'],
+    storage: ['base', 'raft', 'control', 'replica', 'platform', 'codec'],
     transport: ['base', 'raft', 'control', 'platform', 'codec'],
     server: [
       'base',

@@ -19,10 +19,12 @@ import { SharedNumbers } from './shared-numbers.ts';
 export type ClockMemory = SharedMemory;
 
 /** The number of fields in `ClockState`. */
-const numberCount = 6;
+const numberCount = 7;
 const numberBytes = SharedNumbers.bytesOf(numberCount);
 
 interface ClockState {
+  /** When the clock was created, in real ms. */
+  readonly id: number;
   readonly speed: number;
   /** When the speed last changed, in real ms. */
   readonly realMs: number;
@@ -58,8 +60,14 @@ export class ClusterClock {
   static create(speed: number, realNowMs: () => number): ClusterClock {
     const memory = newSharedMemory(numberBytes + Int32Array.BYTES_PER_ELEMENT);
     const clock = new ClusterClock(memory, realNowMs);
-    clock.#change(() => ({ speed, realMs: realNowMs(), virtualMs: 0, hungMs: 0, isHung: false }));
+    const realMs = realNowMs();
+    clock.#change(() => ({ id: realMs, speed, realMs, virtualMs: 0, hungMs: 0, isHung: false }));
     return clock;
+  }
+
+  /** Tells this clock from any other, such as that of an earlier run on the same data. */
+  get id(): number {
+    return this.#read().id;
   }
 
   /** The virtual time. Clamped to be monotonic, because the threads' real clocks differ by a few microseconds. */
@@ -113,17 +121,17 @@ export class ClusterClock {
 
   #change(next: (state: ClockState) => Omit<ClockState, 'changes'>): void {
     const state = this.#read();
-    const { speed, realMs, virtualMs, hungMs, isHung } = next(state);
-    this.#shared.write([speed, realMs, virtualMs, hungMs, Number(isHung), state.changes + 1]);
+    const { id, speed, realMs, virtualMs, hungMs, isHung } = next(state);
+    this.#shared.write([speed, realMs, virtualMs, hungMs, Number(isHung), state.changes + 1, id]);
   }
 
   /** Returns the state, cached by version: it rarely changes, but is read several times per event loop turn. */
   #read(): ClockState {
     while (this.#known?.version !== this.#shared.version) {
       const version = this.#shared.read(this.#numbers);
-      const [speed = 0, realMs = 0, virtualMs = 0, hungMs = 0, hung = 0, changes = 0] =
+      const [speed = 0, realMs = 0, virtualMs = 0, hungMs = 0, hung = 0, changes = 0, id = 0] =
         this.#numbers;
-      const state = { speed, realMs, virtualMs, hungMs, isHung: hung === 1, changes };
+      const state = { id, speed, realMs, virtualMs, hungMs, isHung: hung === 1, changes };
       if (version !== null) this.#known = { version, state };
     }
     return this.#known.state;

@@ -264,6 +264,20 @@ export class StateMachine {
   }
 
   /**
+   * Calls `read`, which sees no key that has expired by `nowMs`, even if no entry has that time yet.
+   * @internal
+   */
+  asOf<T>(nowMs: number, read: () => T): T {
+    const { keyspace, logTimeMs } = this;
+    keyspace.logTimeMs = Math.max(logTimeMs, nowMs);
+    try {
+      return read();
+    } finally {
+      keyspace.logTimeMs = logTimeMs;
+    }
+  }
+
+  /**
    * Switches to the newest command limits that this node supports, and returns the rules for `#endReading` to restore.
    * Other nodes may use different limits, so the replicated state must not change in between. This takes no callback,
    * because every command would have to allocate one.

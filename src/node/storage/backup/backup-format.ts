@@ -14,7 +14,7 @@ export interface BackupHeader {
   /** The index of the last entry that the state includes. */
   readonly index: LogIndex;
   readonly term: Term;
-  /** The time at which the backup began, in ISO 8601. */
+  /** When the state was current, in ISO 8601. A restore counts the time since then, so it is never earlier. */
   readonly takenAt: string;
   /** The version of leto that wrote the backup. */
   readonly writtenBy: string;

@@ -18,6 +18,7 @@ import { exists } from '../files/exists.ts';
 import { identityPath, writeIdentity } from '../identity.ts';
 import { databaseName, loadLevelDb } from '../leveldb/database.ts';
 import { claimData } from '../leveldb/database-lock.ts';
+import { noClockId } from '../log/clock-mark-file.ts';
 import type { BackupReader } from './backup-reader.ts';
 
 /** The number of chunks, about 100 KB each, that go into one write. */
@@ -25,13 +26,14 @@ const chunksPerWriteMax = 16;
 
 /**
  * Creates the data of one node of a new cluster, whose members are `voters`. All of them must begin
- * with the same backup, or without data.
+ * with the same backup, or without data. `logTimeMs` is that of the backup's state.
  * @throws {LetoError} LETO_DATA_UNWRITABLE, also when the folder holds data; LETO_DATA_LOCKED; LETO_DATA_DAMAGED when the
  * backup is damaged, and then the folder holds no data
  */
 export async function restoreFolder(
   options: Omit<DataOptions, 'isNew'>,
   backup: BackupReader,
+  logTimeMs: number,
 ): Promise<void> {
   const { folder } = options;
   checkEmpty(folder);
@@ -40,7 +42,7 @@ export async function restoreFolder(
     throw dataUnwritable(folder, error);
   });
   const claim = await claimData(folder);
-  await restoreClaimed(options, backup).finally(() => claim.release());
+  await restoreClaimed(options, backup, logTimeMs).finally(() => claim.release());
 }
 
 function checkEmpty(folder: string): void {
@@ -50,6 +52,7 @@ function checkEmpty(folder: string): void {
 async function restoreClaimed(
   options: Omit<DataOptions, 'isNew'>,
   backup: BackupReader,
+  logTimeMs: number,
 ): Promise<void> {
   const { folder, clusterId, nodeId: id } = options;
   // Check again under the lock: another process may have created data since the first check.
@@ -58,7 +61,7 @@ async function restoreClaimed(
     // Remove any partial data left by an interrupted restore.
     await removeStagedDatabases(folder);
     await createDatabase(folder, async (staging) => {
-      const counts = await fillStore(staging, options, backup);
+      const counts = await fillStore(staging, options, backup, logTimeMs);
       syncFolder(folder);
       // Write the node's identity file before moving the database into place. Otherwise a crash in between would leave
       // data without that file, which startup treats as damaged.
@@ -75,12 +78,20 @@ async function restoreClaimed(
 
 type Members = Pick<DataOptions, 'voters' | 'addresses'>;
 
-async function fillStore(staging: string, members: Members, backup: BackupReader) {
+async function fillStore(
+  staging: string,
+  members: Members,
+  backup: BackupReader,
+  logTimeMs: number,
+) {
   const store = await DiskStore.open(staging);
   try {
     const configuration = toConfiguration(members);
     await store.initialize({ index: beforeLog, term: noTerm, configuration });
     await writeSnapshot(store, { ...backup.header, configuration }, backup.chunks());
+    const { term: lastTerm, takenAt } = backup.header;
+    const dateMs = Date.parse(takenAt);
+    store.writeClockMark({ lastTerm, logTimeMs, dateMs, nowMs: 0, clockId: noClockId });
     return { storeId: store.storeId, writes: store.records, batches: store.batches };
   } finally {
     await store.close();

@@ -6,6 +6,7 @@
 import type { HardState, Persist, SnapshotPersist } from '../../../core/raft/index.ts';
 import type { ByteWriter } from '../../codec/index.ts';
 import { type EncodedSnapshotChunk, encodeSnapshotChunk } from '../snapshots/snapshot-chunk.ts';
+import type { StoredClockMark } from './clock-mark-file.ts';
 import { type EncodedRun, encodeRuns } from './encoded-run.ts';
 
 /** One write that Raft asks for (term and vote, entries, snapshot chunks), with the entries already encoded. */
@@ -13,6 +14,7 @@ export interface EncodedPersist {
   readonly hardState: HardState | null;
   readonly runs: readonly EncodedRun[];
   readonly snapshot: SnapshotPersist | null;
+  readonly clockMark?: StoredClockMark;
 }
 
 /** A write of snapshot chunks to disk, with each chunk encoded into its own buffer. */

@@ -16,6 +16,7 @@ import type {
   SnapshotDrop,
 } from '../../../core/raft/index.ts';
 import { ByteWriter } from '../../codec/index.ts';
+import type { StoredClockMark } from '../log/clock-mark-file.ts';
 import { encodePersist } from '../log/encoded-persist.ts';
 import { gatherParts, type LogPart } from '../log/log-part.ts';
 import { decodeSnapshotChunk, type EncodedSnapshotChunk } from '../snapshots/snapshot-chunk.ts';
@@ -43,6 +44,8 @@ export class DiskClient {
   readonly #reads = new Map<string, ChunkRead>();
   #replyHandlers: ReplyHandlers | null = null;
   #failure: LetoError | null = null;
+  /** The mark that `load` has found. */
+  clockMark: StoredClockMark | null = null;
   /** Called when the disk thread has to wait for a free file descriptor. */
   onShortage: () => void = () => {};
 
@@ -63,13 +66,18 @@ export class DiskClient {
   }
 
   /** Writes as `LogStore.persist` does, and calls `onPersisted` once the write is durable. */
-  persist(persist: Persist, onPersisted: (snapshotDrop: SnapshotDrop | null) => void): void {
+  persist(
+    persist: Persist,
+    onPersisted: (snapshotDrop: SnapshotDrop | null) => void,
+    clockMark: StoredClockMark | null = null,
+  ): void {
     if (this.#failure) return;
     const onReply = (reply: DiskReply) => {
       if (reply.type === 'persisted') onPersisted(reply.snapshotDrop);
     };
     this.#awaitReply({ onReply, onFailed: this.#onFailed });
-    this.#post({ type: 'persist', ...encodePersist(this.#writer, persist) });
+    const request = { type: 'persist', ...encodePersist(this.#writer, persist) } as const;
+    this.#post(clockMark ? { ...request, clockMark } : request);
   }
 
   /**
@@ -106,7 +114,9 @@ export class DiskClient {
         return;
       }
       const onReply = (reply: DiskReply) => {
-        if (reply.type === 'loaded') resolve(reply.part);
+        if (reply.type !== 'loaded') return;
+        this.clockMark ??= reply.clockMark;
+        resolve(reply.part);
       };
       this.#awaitReply({ onReply, onFailed: reject });
       this.#post({ type: 'load', from });

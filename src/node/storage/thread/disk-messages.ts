@@ -8,6 +8,7 @@ import type { ErrorData } from '../../../core/base/index.ts';
 import type { DiskFault } from '../../../core/control/index.ts';
 import type { LogIndex, SnapshotDrop } from '../../../core/raft/index.ts';
 import type { DataOptions } from '../data-folder.ts';
+import type { StoredClockMark } from '../log/clock-mark-file.ts';
 import type { EncodedPersist } from '../log/encoded-persist.ts';
 import type { LogPart } from '../log/log-part.ts';
 import type { EncodedSnapshotChunk } from '../snapshots/snapshot-chunk.ts';
@@ -69,7 +70,7 @@ export interface ChunkId {
 export type DiskReply =
   /** The process is out of file descriptors. The disk thread keeps retrying, and sends the real reply later. */
   | { readonly type: 'delayed' }
-  | { readonly type: 'loaded'; readonly part: LogPart }
+  | { readonly type: 'loaded'; readonly part: LogPart; readonly clockMark: StoredClockMark | null }
   | { readonly type: 'persisted'; readonly snapshotDrop: SnapshotDrop | null }
   | {
       readonly type: 'chunk';

@@ -12,6 +12,7 @@ import {
   unreachable,
 } from '../../../core/base/index.ts';
 import type { DiskFault } from '../../../core/control/index.ts';
+import { beforeLog } from '../../../core/raft/index.ts';
 import { DataFolder, type DataOptions } from '../data-folder.ts';
 import type { DiskStore } from '../disk-store.ts';
 import { waitOutShortage } from '../files/descriptor-shortage.ts';
@@ -156,7 +157,8 @@ export class DiskServer {
       case 'load':
         this.#serve((store) => {
           const part = store.readLog(request.from);
-          reply(port, { type: 'loaded', part }, [part.runs.buffer]);
+          const clockMark = request.from === beforeLog ? store.readClockMark() : null;
+          reply(port, { type: 'loaded', part, clockMark }, [part.runs.buffer]);
         });
         break;
       case 'persist':

@@ -7,6 +7,7 @@ import { type ByteString, LetoError } from '../../../core/base/index.ts';
 import { beforeLog, type Entry, type LogIndex, type Term } from '../../../core/raft/index.ts';
 import { toByteString } from '../../codec/index.ts';
 import { chunkKey } from '../leveldb/database.ts';
+import { readClockMark, type StoredClockMark } from '../log/clock-mark-file.ts';
 import { readChunkFile } from '../snapshots/chunk-files.ts';
 import { entriesOfRuns, readFolder, type StoredFolder } from './read-folder.ts';
 
@@ -15,6 +16,8 @@ export interface StateVisitor {
   takeChunk(data: ByteString, isLast: boolean): void;
   /** Called with each log entry after the snapshot, in order. */
   takeEntry(entry: Entry): void;
+  /** Called first, if the folder has a clock mark. */
+  takeClockMark?(mark: StoredClockMark): void;
 }
 
 interface LogEnd {
@@ -34,6 +37,8 @@ export function visitState(
 ): Promise<LogEnd> {
   return readFolder(folder, (stored) => {
     if (beforeIndex !== undefined) checkBeforeIndex(folder, stored, beforeIndex);
+    const mark = readClockMark(stored.location);
+    if (mark) visitor.takeClockMark?.(mark);
     return visitStored(stored, visitor, beforeIndex);
   });
 }

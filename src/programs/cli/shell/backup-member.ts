@@ -65,7 +65,6 @@ export async function backupMember(
   };
   const login = await logIn(source, send);
   if (login?.type === 'error') refuse(login.text);
-  const takenAt = new Date().toISOString();
   // A linearizable read waits until the member has applied all acknowledged writes (dissertation 6.4).
   await ask(['raft', 'reads', 'linearizable']);
   const read = await readWithoutRedirect(['exists', 'leto'], send);
@@ -73,7 +72,7 @@ export async function backupMember(
   const failure = await takeSnapshot(send);
   if (failure !== null) refuse(failure);
   for (let attempt = 1; attempt <= readAttemptsMax; attempt += 1) {
-    const header = { ...(await latestSnapshot(ask)), takenAt, writtenBy };
+    const header = { ...(await latestSnapshot(ask)), takenAt: new Date().toISOString(), writtenBy };
     if (header.index <= 0) refuse('it has no data yet');
     await writer.begin(header);
     if (await copySnapshot(ask, header.index, writer)) return header;

@@ -138,6 +138,7 @@ export class Clients {
     }
     operation.outcome = outcome;
     operation.answeredAtIndex = this.#committed.lastIndex;
+    operation.answeredAtLogTimeMs = node.replica?.logTimeMs ?? 0;
     switch (outcome.type) {
       case 'notLeader':
       case 'overloaded':
@@ -249,7 +250,9 @@ export class Clients {
     const reply = operation.outcome as Reply;
     for (let index = from; index <= to; index += 1) {
       const machine = this.#committed.machineAt(index);
-      if (machine && isRightReply(machine, operation.command, reply)) return index;
+      // A local read hides the keys that have expired by its node's clock.
+      const nowMs = operation.client.readMode === 'local' ? operation.answeredAtLogTimeMs : 0;
+      if (machine?.asOf(nowMs, () => isRightReply(machine, operation.command, reply))) return index;
     }
     const { number, connection } = operation;
     const node = connection.node.id;

@@ -4,7 +4,7 @@
  */
 
 import type { Message, RaftState } from '../../../../src/core/raft/index.ts';
-import type { Input } from '../../../../src/core/replica/index.ts';
+import type { ClockMark, Input } from '../../../../src/core/replica/index.ts';
 import { HookedReplica, type Mutant, plant, under } from './mutant.ts';
 
 /** Keeps its read lease after it is told that its clock was unreliable, for example because of a pause (6.4.1). */
@@ -182,6 +182,13 @@ class DatesAhead extends HookedReplica {
   }
 }
 
+/** Counts more downtime than there was, as a node would that compared the dates of two hosts. */
+class OvercountsDowntime extends HookedReplica {
+  override resumeClock(mark: ClockMark, passedMs: number): void {
+    super.resumeClock(mark, passedMs + 500);
+  }
+}
+
 function isOfLeader({ type, term }: Message, { currentTerm }: RaftState): boolean {
   return type === 'AppendEntries' && term === currentTerm;
 }
@@ -218,6 +225,10 @@ export const timeMutants: readonly Mutant[] = [
       StartsAtItsSnapshot,
       'dates',
     ),
+  ),
+  under(
+    ['crashAll', 'heal'],
+    plant('counts more downtime than there was', OvercountsDowntime, 'lifetimes'),
   ),
   plant('stamps entries with a date 5 ms ahead of its wall clock', DatesAhead, 'dates'),
   plant("leaves the cluster's clock out of its heartbeats", SendsNoLogTime, 'log-time'),
