@@ -113,6 +113,6 @@ test('a stored user with misspelt rules can still be changed', async (t) => {
   );
   assert.match(
     String(await client.ask('acl list')),
-    /ann on resetchannels \+@all -config\|sett -config\|set \+acl \(resetchannels -@all \+get\|b\|c\)/,
+    /ann on sanitize-payload resetchannels \+@all -config\|sett -config\|set \+acl \(resetchannels -@all \+get\|b\|c\)/,
   );
 });

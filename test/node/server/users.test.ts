@@ -153,7 +153,10 @@ test('ACL GETUSER, LIST and DRYRUN show the rules that ACL SETUSER has set', asy
     ['acl setuser eve on >one >two <one ~k* &news +get +publish (+set ~a ~b) (+ping)', '+OK'],
     ['acl setuser bob nopass', '+OK'],
     ['acl users', ['bob', 'default', 'eve']],
-    ['acl list', /^user bob off nopass .*,user default on nopass ~\* &\* \+@all,user eve on #/],
+    [
+      'acl list',
+      /^user bob off nopass .*,user default on nopass sanitize-payload ~\* &\* \+@all,user eve on sanitize-payload #/,
+    ],
     ['acl getuser bob', /^flags,off,nopass,passwords,,/],
     ['acl getuser nobody', null],
     ['acl dryrun eve get k', '+OK'],

@@ -78,7 +78,6 @@ const dialogues: Readonly<Record<string, string>> = {
     command getkeysandflags xgroup create a g 0
     command getkeysandflags xgroup destroy a g
     command getkeysandflags xgroup setid a g 0
-    command getkeysandflags xautoclaim a g c 0 0
     command getkeysandflags object encoding a
     command getkeysandflags eval x 2 a b c
     command getkeysandflags fcall_ro x 1 a

@@ -41,14 +41,18 @@ function* itemsOf(
   for (const user of all) {
     yield textItem(user.name);
     yield [user.birth, Number(user.isOn), Number(user.isOpen)].map(encodeDigits);
-    if (fields.hasOpenByRule)
-      yield textItem(user.isOpenByRule === undefined ? '' : `${Number(user.isOpenByRule)}`);
-    if (fields.hasSanitizing) yield [encodeDigits(user.skipsSanitizing ? 1 : 0)];
+    yield* laterItemsOf(user, fields);
     yield* listItems(user.passwords);
     yield [encodeDigits(user.selectors.length)];
     for (const { commands, keys, channels } of [user, ...user.selectors])
       for (const list of [commands, keys, channels]) yield* listItems(list);
   }
+}
+
+function* laterItemsOf(user: User, fields: UserFields): Generator<SnapshotItem> {
+  if (fields.hasOpenByRule)
+    yield textItem(user.isOpenByRule === undefined ? '' : `${Number(user.isOpenByRule)}`);
+  if (fields.hasSanitizing) yield [encodeDigits(user.skipsSanitizing ? 1 : 0)];
 }
 
 export function* restoreUsers(fields: UserFields): Restoration<Users> {
