@@ -15,7 +15,6 @@ export {
 export { faultsKeptMax } from '../../src/core/control/planner/fault-history.ts';
 export { ledgerEntriesMin } from '../../src/core/control/shared/mark-ring.ts';
 export { sendLimits } from '../../src/core/control/verbs/send-line.ts';
-export { watchedBytesMax } from '../../src/core/kv/commands/fingerprint.ts';
 export { keysComparedMax } from '../../src/core/kv/commands/keys/database-commands.ts';
 export { nameBytesMax as groupNameBytesMax } from '../../src/core/kv/commands/streams/group-commands.ts';
 export { cellsMax as lcsCellsMax } from '../../src/core/kv/commands/strings/lcs-command.ts';
@@ -36,6 +35,7 @@ export {
   librariesMax,
   libraryBytesMax,
 } from '../../src/core/kv/store/function-libraries.ts';
+export { recentWritesMax } from '../../src/core/kv/store/recent-writes.ts';
 export { scriptBytesMax, scriptsMax } from '../../src/core/kv/store/script-cache.ts';
 export { userBytesMax, usersMax } from '../../src/core/kv/store/users.ts';
 export { nativeDepthMax, turnoverMax } from '../../src/core/lua/meter.ts';
@@ -66,6 +66,7 @@ export { pipelineMax } from '../../src/node/server/client/answer-queue.ts';
 export { pushedBytesMax } from '../../src/node/server/client/connection.ts';
 export { electionGraceMs } from '../../src/node/server/client/demoted-primary.ts';
 export { transactionBytesMax } from '../../src/node/server/client/transaction-queue.ts';
+export { watchedKeysMax } from '../../src/node/server/client/watch.ts';
 export { httpLimits } from '../../src/node/server/http/http-server.ts';
 export { subscriptionsMax } from '../../src/node/server/pubsub/subscriptions.ts';
 export { clientsMax } from '../../src/node/server/server-limits.ts';

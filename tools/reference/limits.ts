@@ -148,7 +148,12 @@ const commands: readonly Row[] = [
     `${count(limits.transactionWordsMax)} words, ${bytes(limits.transactionBytesMax)}`,
     '`ERR the transaction is too long`, and EXEC runs nothing.',
   ],
-  ['Watched values, together', bytes(limits.watchedBytesMax), 'WATCH is refused.'],
+  ['Watched keys of a connection', count(limits.watchedKeysMax), 'WATCH is refused.'],
+  [
+    'Writes that overtake an EXEC on its way to the log',
+    count(limits.recentWritesMax),
+    'After WATCH, EXEC returns null. So it does if a SWAPDB of a watched database overtakes it.',
+  ],
 ];
 
 const undone = 'The script is aborted, and its writes and messages are undone.';

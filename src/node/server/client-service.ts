@@ -267,6 +267,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     this.stopPushes(connection);
     this.waitingClients.remove(connection);
     this.replicaWaits.remove(connection);
+    connection.client.watch.end();
     connection.routes.close();
     if (!wasListed) return;
     this.counters.closedInputBytes += connection.socket.bytesRead;

@@ -19,8 +19,7 @@ import { loginNameIn } from './access/login.ts';
 import { withScriptsAs } from './access/script-permissions.ts';
 import { noDatabaseReply } from './client/client-state.ts';
 import type { Connection } from './client/connection.ts';
-import { type PendingCommand, PendingReply } from './client/pending-command.ts';
-import { pendingAlone } from './client/pending-transaction.ts';
+import { PendingCommand, PendingReply } from './client/pending-command.ts';
 import { discarded, reportRefusal, reportRefusalAtExec } from './client/refusals.ts';
 import { queuedReply, TransactionQueue } from './client/transaction-queue.ts';
 import { refuseRdbCommand } from './commands/operator-commands.ts';
@@ -148,7 +147,7 @@ function submitAlone(
     connection.routes.forwardAdmin([command.spec.name, ...command.args], reply);
     return;
   }
-  const pending = pendingAlone(
+  const pending = new PendingCommand(
     service ? scriptAsRead(allowed, service) : allowed,
     connection,
     session,

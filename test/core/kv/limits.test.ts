@@ -55,14 +55,6 @@ const limits: Readonly<Record<string, Limit>> = {
     ],
     error: /Insufficient memory/,
   },
-  'the size of all watched strings': {
-    max: 2 ** 20,
-    commands: (size) => [
-      ['mset', 'a', text(size - 1), 'b', 'x'],
-      ['fingerprint', 'a', 'b'],
-    ],
-    error: /too large to watch/,
-  },
   'the number of elements that a command visits': {
     max: 50,
     rules: { visitsMax: 50 },

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { watchedBytesMax } from '../../../src/core/kv/commands/fingerprint.ts';
 import {
   decodeCommand,
   encodeCommand,
@@ -84,12 +83,12 @@ test('a transaction is aborted if a watched key has changed', () => {
     assert.notEqual(ask(change), '(integer) 0', change);
     assert.equal(attempt('k', before), '(nil)', change);
   }
-  assert.equal(attempt('k', absent), '[(integer) 2]');
+  assert.equal(attempt('k', absent), '(nil)');
 });
 
-test('watching a key whose value exceeds watchedBytesMax is rejected', () => {
-  const machine = newMachine();
-  run(machine, ['set', 'k', 'x'.repeat(watchedBytesMax + 1)]);
+test('before rule set 8, watching a value of more than 1 MiB is rejected', () => {
+  const machine = newMachine({ ruleSet: 7 });
+  run(machine, ['set', 'k', 'x'.repeat(2 ** 20 + 1)]);
   assert.match(show(run(machine, ['fingerprint', 'k'])), /too large to watch/);
   const fingerprint = '1-1-1-';
   assert.equal(

@@ -5,6 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { watchedKeysMax } from '../../../src/node/server/client/watch.ts';
 import { startElected } from './test-cluster.ts';
 import { startLeader } from './test-node.ts';
 
@@ -234,15 +235,23 @@ test('EXEC aborted by WATCH returns a null array in RESP2', async (t) => {
 
 test('EXEC runs nothing when WATCH was refused', async (t) => {
   const client = await (await startLeader(t)).connect(t);
-  assert.equal(await client.ask(`set large ${'x'.repeat(1024 * 1024 + 1)}`), '+OK');
-  assert.match(String(await client.ask('watch large')), /^-ERR the values are too large to watch/);
+  const keys = Array.from({ length: watchedKeysMax + 1 }, (_, at) => at);
+  const lines = Array.from(
+    Map.groupBy(keys, (at) => at >> 10).values(),
+    (some) => `watch ${some.join(' ')}`,
+  );
+  client.send(...lines);
+  assert.match(
+    String((await client.values(lines.length)).at(-1)),
+    /^-ERR too many keys are watched/,
+  );
   await checkReplies(
     (line) => client.ask(line),
     [
       ['multi', '+OK'],
       ['set large 1', '+QUEUED'],
       ['exec', aborted],
-      ['strlen large', 1024 * 1024 + 1],
+      ['exists large', 0],
     ],
   );
 });
@@ -341,14 +350,15 @@ test('a read after WATCH gets the error of a node that has lost its leader', asy
   await client.check(['get a', '-not leader']);
 });
 
-test('reads notice a value that changes back after up to 16 WATCH commands', async (t) => {
-  const client = await (await startLeader(t)).connect(t);
-  for (const [count, reply] of [
-    [16, null],
-    [17, []],
-  ] as const) {
-    const lines = [...Array(count).fill('watch a'), 'set a 1', 'get a', 'del a', 'multi', 'exec'];
-    client.send(...lines);
-    assert.deepEqual((await client.values(lines.length)).at(-1), reply);
-  }
+test('a key that is created and deleted aborts EXEC, and is observed only while it is watched', async (t) => {
+  const leader = await startLeader(t);
+  const client = await leader.connect(t);
+  const { observedKeys } = leader.replica.machine.keyspace;
+  client.send('watch a', 'set a 1', 'del a', 'watch a b', 'multi', 'exec');
+  assert.equal((await client.values(6)).at(-1), null);
+  assert.equal(observedKeys.size, 0);
+  await client.check(['watch a b', '+OK'], ['unwatch', '+OK'], ['watch c', '+OK']);
+  assert.equal(observedKeys.size, 1);
+  await client.check(['quit', '+OK']);
+  await leader.until(() => observedKeys.size === 0);
 });

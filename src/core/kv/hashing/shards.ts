@@ -23,11 +23,11 @@ export function placeHash(key: ByteString): number {
   return keyHash(key, key.length) | 0;
 }
 
-/** Returns a seeded 32-bit hash of the first and last `endCharsMax` characters of a key. */
-export function keyHash(key: ByteString, seed: number): number {
+/** Returns a seeded 32-bit hash of the first and last `endChars` characters of a key. */
+export function keyHash(key: ByteString, seed: number, endChars = endCharsMax): number {
   const { length } = key;
-  const tailAt = Math.max(0, length - endCharsMax);
-  return mix(hashOf(key, tailAt, length, hashOf(key, 0, Math.min(tailAt, endCharsMax), seed)));
+  const tailAt = Math.max(0, length - endChars);
+  return mix(hashOf(key, tailAt, length, hashOf(key, 0, Math.min(tailAt, endChars), seed)));
 }
 
 /** FNV-1a, which is simple and gives well-distributed low bits for numeric keys. */

@@ -104,6 +104,8 @@ function* restoreMachine(
   const hasScripts = version >= snapshotFormatVersionWithScripts;
   const scripts = hasScripts ? yield* restoreScripts() : new ScriptCache();
   if (version >= snapshotFormatVersionWithFunctions) yield* restoreLibraries(scripts.libraries);
+  const hasWrites = version >= latestSnapshotFormatVersion;
+  const [writeCount, writes] = hasWrites ? [parseDigits(yield), yield] : [0, ''];
   const users = yield* restoreAnyUsers(version);
   const hasParts = version !== snapshotFormatVersion;
   const parts = new CommandParts(hasParts ? yield* restoreTexts() : []);
@@ -115,6 +117,7 @@ function* restoreMachine(
   keyspace.ownership.changeCount = changeCount;
   keyspace.logTimeMs = logTimeMs;
   keyspace.rules = rules;
+  keyspace.recentWrites.restore(writeCount, writes);
   return new StateMachine(keyspace, sessions, parts, ruleSets);
 }
 

@@ -86,7 +86,11 @@ export const snapshotFormatVersionWithRuleSet = 10;
  */
 export const snapshotFormatVersionWithOwners = 12;
 
-/** The snapshot format from rule set 8 on. Each user has the flag `skipsSanitizing`. */
+/**
+ * The snapshot format from rule set 8 on.
+ * - Each user has the flag `skipsSanitizing`.
+ * - The function libraries are followed by the count of writes, and the hashes of the latest (recent-writes.ts).
+ */
 export const latestSnapshotFormatVersion = 13;
 
 export function userFieldsIn(version: number) {
@@ -205,7 +209,7 @@ function headerOf(
   keys: StoreSnapshot,
   others: readonly DatabaseSnapshot[],
 ): Header {
-  const { logTimeMs, ownership, scripts, users, rules } = keyspace;
+  const { logTimeMs, ownership, scripts, users, rules, recentWrites } = keyspace;
   const hasShards = [keys, ...others.map((other) => other.keys)].some(isSpread);
   const version = versionFor(keyspace, parts.length > 0, hasShards, others.length > 0);
   const since = (first: number, items: () => SnapshotItem[]) => (version >= first ? items() : []);
@@ -222,6 +226,9 @@ function headerOf(
       ...listItems([...scripts.values()]),
     ]),
     ...since(snapshotFormatVersionWithFunctions, () => libraryItems(scripts.libraries.values())),
+    ...since(latestSnapshotFormatVersion, () => [
+      [encodeDigits(recentWrites.count), encodeBytes(recentWrites.save())],
+    ]),
   ];
   const savedUsers =
     version >= snapshotFormatVersionWithRuleSet

@@ -432,6 +432,7 @@ function digestOfState(keyspace: Keyspace, sessions: Sessions): number {
     ...[scripts.runCount, scripts.size, scripts.libraries.size],
     ...keyspace.filled().flatMap(({ number, digest }) => [number, digest]),
     ...users.all().map(digestOfUser),
+    ...(rules.watchesEveryWrite ? [keyspace.recentWrites.count] : []),
   ];
   return numbers.reduce((digest, number) => combine(digest, digestOfNumber(number)), 0) >>> 0;
 }

@@ -6,12 +6,14 @@
  * of all databases. A log entry names its database, because SELECT is not replicated.
  */
 
-import { assert, assertPresent } from '../../base/index.ts';
+import { assert, assertPresent, type ByteString } from '../../base/index.ts';
 import { databaseCount } from '../arguments/database-number.ts';
 import { firstRuleSet } from '../rule-sets.ts';
 import { Ownership } from '../values/ownership.ts';
 import type { KeyEvents } from './key-events.ts';
+import { ObservedKeys } from './observed-keys.ts';
 import { Draws } from './random.ts';
+import { RecentWrites, writeHash } from './recent-writes.ts';
 import { RopeKeys } from './rope-keys.ts';
 import { ScriptCache } from './script-cache.ts';
 import { type DatabaseOwner, Store } from './store.ts';
@@ -48,6 +50,10 @@ export class Keyspace implements DatabaseOwner {
   events: KeyEvents | null = null;
   /** @internal */
   readonly ropeKeys = new RopeKeys((key) => this.#used.map((store) => store.value(key)));
+  /** @internal */
+  readonly recentWrites = new RecentWrites();
+  /** @internal */
+  readonly observedKeys = new ObservedKeys();
   /** @internal */
   undo: UndoLog | null = null;
   /** @internal */
@@ -118,6 +124,13 @@ export class Keyspace implements DatabaseOwner {
     for (let at = 0; at < used.length; at += 1) (used[at] as Store).removeExpired();
   }
 
+  /** @internal Records a write to a key, for WATCH. */
+  noteWrite(database: number, key: ByteString): void {
+    const { recentWrites, observedKeys } = this;
+    if (this.rules.watchesEveryWrite) recentWrites.add(writeHash(database, key));
+    if (observedKeys.size > 0) observedKeys.written(database, key, recentWrites.count);
+  }
+
   /** Swaps two databases, for SWAPDB. Blocked clients keep waiting on the same database number. */
   swap(first: number, second: number): void {
     const [a, b] = [this.database(first), this.database(second)];
@@ -125,7 +138,13 @@ export class Keyspace implements DatabaseOwner {
     [this.#stores[first], this.#stores[second]] = [b, a];
     [a.number, b.number] = [second, first];
     [a.awaited, b.awaited] = [b.awaited, a.awaited];
-    for (const { awaited } of [a, b]) awaited.allChanged();
+    for (const { awaited, number } of [a, b]) {
+      awaited.allChanged();
+      if (this.rules.watchesEveryWrite) this.recentWrites.add(writeHash(number, null));
+      for (const key of this.observedKeys.keysIn(number))
+        if (a.has(key) || b.has(key))
+          this.observedKeys.written(number, key, this.recentWrites.count);
+    }
   }
 
   clear(): void {
@@ -143,6 +162,8 @@ export class Keyspace implements DatabaseOwner {
     this.undo = new UndoLog(this.ownership.changeCount, this.scripts.published.count);
     this.ownership.undoCount = this.ownership.changeCount;
     this.events?.hold();
+    this.recentWrites.beginUndo();
+    this.observedKeys.beginUndo();
   }
 
   /** @internal */
@@ -151,6 +172,8 @@ export class Keyspace implements DatabaseOwner {
     this.undo = null;
     this.ownership.undoCount = 0;
     this.events?.endHold(outcome === 'keep');
+    this.recentWrites.endUndo(outcome);
+    this.observedKeys.endUndo(outcome);
     if (outcome === 'keep') return;
     undo.restoreDatabases();
     this.ownership.changeCount = undo.changeCount;

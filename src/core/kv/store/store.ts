@@ -16,6 +16,7 @@ import { AwaitedKeys } from './awaited-keys.ts';
 import type { KeyEventKind, KeyEvents } from './key-events.ts';
 import { digestOfRecords, recordOverheadBytes } from './packed-records.ts';
 import type { Draws } from './random.ts';
+import type { RecentWrites } from './recent-writes.ts';
 import { isLongString, type RopeKeys } from './rope-keys.ts';
 import type { ScriptCache } from './script-cache.ts';
 import { emptyContent, type StoreData } from './store-data.ts';
@@ -53,6 +54,8 @@ export interface DatabaseOwner {
   readonly events: KeyEvents | null;
   /** @internal */
   readonly ropeKeys: RopeKeys;
+  /** @internal */
+  readonly recentWrites: RecentWrites;
   /** @internal Records old values while the current writes may have to be rolled back. Null otherwise. */
   readonly undo: UndoLog | null;
   /**
@@ -66,6 +69,8 @@ export interface DatabaseOwner {
   beginUndo(): void;
   /** @internal */
   endUndo(outcome: 'keep' | 'undo'): void;
+  /** @internal */
+  noteWrite(database: number, key: ByteString): void;
   database(number: number): Store;
   swap(first: number, second: number): void;
   clear(): void;
@@ -173,11 +178,13 @@ export class Store {
   /**
    * Calls `change` to modify a key's collection. Creates the collection if the key is absent, and deletes the key if
    * the collection ends up empty. `change` must not call `refuseCommand` after it has modified anything.
+   * With `isWatched` false, WATCH ignores the change of an existing key, as Redis does for consumer groups.
    */
   update<C extends Collection, T>(
     key: ByteString,
     type: new () => C,
     change: (collection: C) => T,
+    isWatched = true,
   ): T {
     const stored = this.#find(key);
     const before = stored === undefined ? undefined : valueIn(stored);
@@ -194,12 +201,13 @@ export class Store {
       this.content.usedBytes += totals.usedBytes - usedBytes;
       this.#addToDigest(key, totals.digest - digest);
     }
-    // Count the change exactly once, here or in `set`. WATCH needs the same count on all nodes, although only some of
-    // them may have had to copy the collection.
+    // Count the change exactly once, here or in `#set`. The count must be the same on all nodes, although only some
+    // of them may have had to copy the collection.
     if (collection === before || isEmpty) this.ownership.changed(collection);
     if (isEmpty) this.delete(key);
-    else if (collection !== before) this.set(key, collection, deadlineIn(stored));
+    else if (collection !== before) this.#set(key, collection, deadlineIn(stored));
     else this.awaited.changed(key);
+    if (!isEmpty && (isWatched || before === undefined)) this.touch(key);
     return result;
   }
 
@@ -227,6 +235,16 @@ export class Store {
 
   /** Sets a key's value and replaces its expiry time. With a null `deadlineMs`, the key never expires. */
   set(key: ByteString, value: Value, deadlineMs: number | null = null): void {
+    this.#set(key, value, deadlineMs);
+    this.touch(key);
+  }
+
+  /** @internal Counts as a write for WATCH. A command needs it only if Redis counts it although it changes nothing. */
+  touch(key: ByteString): void {
+    this.owner.noteWrite(this.number, key);
+  }
+
+  #set(key: ByteString, value: Value, deadlineMs: number | null): void {
     if (isLongString(value)) this.owner.ropeKeys.add(key);
     if (typeof value === 'string' && deadlineMs === null && this.#maybeOverwrite(key, value))
       return;
@@ -258,15 +276,18 @@ export class Store {
   /** Changes a key's expiry time; null removes it. Returns whether the key exists. */
   setDeadline(key: ByteString, deadlineMs: number | null): boolean {
     const stored = this.#find(key);
-    if (stored !== undefined) this.set(key, valueIn(stored), deadlineMs);
-    return stored !== undefined;
+    if (stored === undefined) return false;
+    this.#set(key, valueIn(stored), deadlineMs);
+    if (deadlineMs !== null || deadlineIn(stored) !== null) this.touch(key);
+    return true;
   }
 
   /** Deletes a key. Returns whether it existed. */
   delete(key: ByteString): boolean {
-    const exists = this.has(key);
-    if (exists) this.#remove(key);
-    return exists;
+    if (!this.has(key)) return false;
+    this.#remove(key);
+    this.touch(key);
+    return true;
   }
 
   /** @internal Emits a keyspace event at once. It is for commands whose spec has `event: null`. */

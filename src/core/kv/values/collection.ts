@@ -24,8 +24,8 @@ export abstract class Collection {
   abstract readonly encoding: string;
   abstract readonly size: number;
   /**
-   * The store's change counter at this collection's last modification. WATCH and snapshots use it to detect changes. It
-   * is 0 until the collection is stored, and only the store sets it.
+   * The store's change counter at this collection's last modification. Snapshots and rollbacks use it to detect changes.
+   * It is 0 until the collection is stored, and only the store sets it.
    */
   declare version: number;
   /** @internal Only this class may change them. */

@@ -6,7 +6,7 @@
 import type { Collection } from './collection.ts';
 
 export class Ownership {
-  /** The last version number given to any collection. Nodes must agree on it, because WATCH compares versions. */
+  /** The last version number given to any collection. Nodes must agree on it, because it seeds random numbers. */
   changeCount = 0;
   /** Collections up to this version are copied on write, because a snapshot is reading them. 0 between snapshots. */
   #snapshotCount = 0;

@@ -14,7 +14,8 @@ import type { Admission } from '../access/known-users.ts';
 import type { Login } from '../access/login.ts';
 import type { NodeClient, Protocol } from '../node-request.ts';
 import { SubscribedNames } from '../pubsub/subscriptions.ts';
-import { type TransactionQueue, Watch } from './transaction-queue.ts';
+import type { TransactionQueue } from './transaction-queue.ts';
+import { Watch } from './watch.ts';
 
 /** The reply to data commands that follow a failed SELECT. */
 export const noDatabaseReply = errorReply(
@@ -150,6 +151,11 @@ export class ClientState implements NodeClient, Caller {
   /** Clears the transaction and the watched keys. Call on EXEC and DISCARD. */
   endTransaction(): void {
     this.transaction = null;
+    this.unwatch();
+  }
+
+  unwatch(): void {
+    this.watch.end();
     this.watch = new Watch();
   }
 

@@ -268,6 +268,7 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
         replyBytes +
         this.socket.writableLength +
         (this.client.transaction?.bytes ?? 0) +
+        this.client.watch.usedBytes +
         this.client.subscribed.bytes,
     );
     if (this.#isDeserted()) this.closeNow();

@@ -1,15 +1,10 @@
 /**
- * A connection's state for its next EXEC: the watched keys and the queued commands. The command handlers are in
+ * The commands that a connection has queued for its next EXEC. The command handlers are in
  * commands/transaction-commands.ts; src/core/kv/commands/transaction.ts runs a transaction atomically.
  */
 
 import { arrayReply, type ByteString, errorReply, type Reply } from '../../../core/base/index.ts';
-import {
-  type Command,
-  type SessionSerial,
-  transactionWordsMax,
-  type WatchedKey,
-} from '../../../core/kv/index.ts';
+import { type Command, type SessionSerial, transactionWordsMax } from '../../../core/kv/index.ts';
 
 /** The limit on a transaction's total argument size, equal to the largest value size. */
 export const transactionBytesMax = 64 * 1024 * 1024;
@@ -23,17 +18,6 @@ export const queuedReply: Reply = { type: 'simple', text: 'QUEUED' };
 
 /** A command queued after MULTI. Commands that bypass the state machine, such as PING, are queued as callbacks. */
 type Step = { readonly command: Command } | { readonly run: () => Reply };
-
-export class Watch {
-  /** One internal read per WATCH, which returns a fingerprint of each watched key so that changes can be detected. */
-  readonly fingerprintReads: Command[] = [];
-  /** Each watched key with its fingerprint at the time of WATCH, in the order watched. */
-  readonly keys: WatchedKey[] = [];
-  /** True when a read after WATCH found that a watched key had changed. */
-  isChanged = false;
-  /** True when a WATCH was refused: then EXEC must not run anything, as if a key had changed. */
-  isRefused = false;
-}
 
 export class TransactionQueue {
   readonly session: SessionSerial | null;

@@ -1,12 +1,12 @@
 /** WATCH, UNWATCH, MULTI, EXEC and DISCARD. The commands between MULTI and EXEC are queued by dispatch.ts. */
 
-import { errorReply, nullArrayReply, okReply, type Reply } from '../../../core/base/index.ts';
+import { errorReply, okReply, type Reply } from '../../../core/base/index.ts';
 import { allKeys } from '../../../core/kv/index.ts';
 import { withScriptsAs } from '../access/script-permissions.ts';
 import { noDatabaseReply } from '../client/client-state.ts';
 import { PendingExec, PendingWatch } from '../client/pending-transaction.ts';
 import { reportRefusalAtExec } from '../client/refusals.ts';
-import { TransactionQueue, Watch } from '../client/transaction-queue.ts';
+import { TransactionQueue } from '../client/transaction-queue.ts';
 import { redirectOf } from '../forward/cluster-redirects.ts';
 import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 
@@ -16,21 +16,24 @@ const execWithoutMulti = errorReply('ERR EXEC without MULTI');
 const discardWithoutMulti = errorReply('ERR DISCARD without MULTI');
 const aborted = errorReply('EXECABORT Transaction discarded because of previous errors.');
 
-function runWatch({ connection, submit }: CommandContext, keys: Args) {
+function runWatch({ node, connection, submit }: CommandContext, keys: Args) {
   const { client } = connection;
   if (client.transaction) return watchInMulti;
-  if (client.database === null) {
+  const { database } = client;
+  const { keyspace } = node.replica.machine;
+  const refusal = database === null ? noDatabaseReply : client.watch.add(keyspace, database, keys);
+  if (refusal || database === null) {
     client.watch.isRefused = true;
-    return noDatabaseReply;
+    return refusal;
   }
-  const watch = new PendingWatch(keys, client.database, connection);
+  const watch = new PendingWatch(keys, database, connection);
   connection.awaitOutcome(watch);
   submit(watch);
   return null;
 }
 
 function runUnwatch({ connection: { client } }: CommandContext): Reply {
-  client.watch = new Watch();
+  client.unwatch();
   return okReply;
 }
 
@@ -43,8 +46,10 @@ function runMulti({ connection: { client }, session }: CommandContext): Reply {
 function runExec({ node, connection, submit, session }: CommandContext): Reply | null {
   const { transaction, watch } = connection.client;
   if (!transaction) return execWithoutMulti;
+  const watched = watch.forExec();
+  const isAborted = transaction.isAborted || watch.isRefused;
   connection.client.endTransaction();
-  if (transaction.isAborted || watch.isRefused) return aborted;
+  if (isAborted) return aborted;
   // This node may have been the leader when the commands were queued.
   for (const command of transaction.commands) {
     const moved = redirectOf(node, connection.client, command);
@@ -52,7 +57,6 @@ function runExec({ node, connection, submit, session }: CommandContext): Reply |
     connection.client.redirected();
     return moved;
   }
-  if (watch.isChanged) return nullArrayReply;
   const { known, gate, log } = node.access;
   // The ACL rules may have changed since a command was queued.
   if (known.hasUsers)
@@ -61,8 +65,8 @@ function runExec({ node, connection, submit, session }: CommandContext): Reply |
       if (verdict.type === 'refuse') return reportRefusalAtExec(log, connection, verdict);
       return withScriptsAs(verdict.user, command, node.replica);
     });
-  if (transaction.commands.length + watch.keys.length === 0) return transaction.answer([]);
-  const exec = new PendingExec(transaction, watch.keys, connection, session);
+  if (transaction.commands.length + watched.length === 0) return transaction.answer([]);
+  const exec = new PendingExec(transaction, watched, connection, session);
   connection.awaitOutcome(exec);
   submit(exec);
   return null;
@@ -82,7 +86,7 @@ export const transactionCommands: readonly ServerCommand[] = [
     name: 'watch',
     since: '2.2.0',
     arity: -2,
-    summary: 'Makes the next EXEC run nothing if any of the given keys has changed by then.',
+    summary: 'Makes the next EXEC run nothing if any of the given keys is written by then.',
     categories: ['fast'],
     keys: allKeys,
     access: 'RO',

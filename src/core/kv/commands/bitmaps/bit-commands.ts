@@ -47,7 +47,8 @@ function runSetBit(store: Store, args: Args): Reply {
   const mask = 0x80 >> (position & 7);
   const changed = value === 1 ? byte | mask : byte & ~mask;
   const isChange = changed !== byte || isPastEnd(store, key, position >> 3);
-  writeBytes(store, key, position >> 3, String.fromCharCode(changed));
+  if (isChange || !store.owner.rules.watchesEveryWrite)
+    writeBytes(store, key, position >> 3, String.fromCharCode(changed));
   if (isChange) store.announce('$', 'setbit', key);
   return integerReply(byte & mask ? 1 : 0);
 }

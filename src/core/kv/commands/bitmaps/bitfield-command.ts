@@ -128,7 +128,8 @@ function runStep(
   const given = field.isSigned ? operand : BigInt.asUintN(64, operand);
   const after = fit(kind === 'set' ? given : before + operand, field, overflow);
   if (after === null) return { reply: nullReply, before, after };
-  writeField(store, key, field, after);
+  if (after !== before || !store.owner.rules.watchesEveryWrite)
+    writeField(store, key, field, after);
   return { reply: integerReply(kind === 'set' ? before : after), before, after };
 }
 
@@ -144,7 +145,8 @@ function runBitfield(store: Store, args: Args, isReadOnly: boolean): Reply {
   if (ends.length > 0) {
     const last = (ends.reduce((max, end) => Math.max(max, end)) - 1) >> 3;
     hasGrown = isPastEnd(store, key, last);
-    writeBytes(store, key, last, readBitmapBytes(store, key, last, 1));
+    if (hasGrown || !store.owner.rules.watchesEveryWrite)
+      writeBytes(store, key, last, readBitmapBytes(store, key, last, 1));
   }
   const results = steps.map((step) => runStep(store, key, step));
   if (results.some(({ before, after }) => after !== null && (hasGrown || after !== before)))

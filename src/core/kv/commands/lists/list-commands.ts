@@ -44,7 +44,8 @@ function runLtrim(store: Store, [key = '', first, last]: Args): Reply {
     list.remove(isEmpty ? 0 : to, list.size);
     list.remove(0, isEmpty ? 0 : from);
   });
-  // Redis announces LTRIM even when it removes nothing.
+  // Redis counts LTRIM as a write even when it removes nothing.
+  store.touch(key);
   announceRemoval(store, 'l', 'ltrim', key);
   return okReply;
 }

@@ -76,7 +76,7 @@ const subcommands: Readonly<Record<string, GroupSubcommand>> = {
     ],
     run: (store, { key, name }) => {
       streamOf(store, key);
-      const isRemoved = store.update(key, Stream, (stream) => stream.removeGroup(name));
+      const isRemoved = store.update(key, Stream, (stream) => stream.removeGroup(name), false);
       return integerReply(isRemoved ? 1 : 0);
     },
   },
@@ -132,13 +132,18 @@ export function changeGroup<T>(
   name: ByteString,
   change: (group: ConsumerGroup, stream: Stream) => T,
 ): T {
-  return store.update(key, Stream, (stream) =>
-    stream.changeGroup(name, (group) => {
-      const { consumerCount } = group;
-      const result = change(group, stream);
-      if (group.consumerCount > consumerCount) store.owner.events?.consumerMade(store.number, key);
-      return result;
-    }),
+  return store.update(
+    key,
+    Stream,
+    (stream) =>
+      stream.changeGroup(name, (group) => {
+        const { consumerCount } = group;
+        const result = change(group, stream);
+        if (group.consumerCount > consumerCount)
+          store.owner.events?.consumerMade(store.number, key);
+        return result;
+      }),
+    false,
   );
 }
 
@@ -198,8 +203,11 @@ function createGroup(store: Store, { key, name, rest: [id, ...words] }: GroupCal
   const lastId = id === '$' ? (stream?.lastId ?? 0n) : readId(id, store.owner.rules);
   if (stream?.group(name)) refuseCommand('BUSYGROUP Consumer Group name already exists');
   checkNewName(store, name);
-  store.update(key, Stream, (changed) =>
-    changed.addGroup(name, new ConsumerGroup(lastId, entriesRead)),
+  store.update(
+    key,
+    Stream,
+    (changed) => changed.addGroup(name, new ConsumerGroup(lastId, entriesRead)),
+    false,
   );
   return okReply;
 }

@@ -198,8 +198,12 @@ function runXsetId(store: Store, args: Args): Reply {
     refuseCommand(
       'ERR The entries_added specified in XSETID is smaller than the target stream length',
     );
-  store.update(key, Stream, (changed) =>
-    changed.reset(lastId, deletedIdMax || changed.deletedIdMax, addedCount ?? changed.addedCount),
+  store.update(
+    key,
+    Stream,
+    (changed) =>
+      changed.reset(lastId, deletedIdMax || changed.deletedIdMax, addedCount ?? changed.addedCount),
+    false,
   );
   return okReply;
 }

@@ -58,7 +58,9 @@ export function setString(
   else if (!store.delete(key)) store.announce('n', 'new', key);
   store.announce('$', 'set', key);
   if (deadlineMs !== null && !isKept) store.announce('g', 'expire', key);
-  if (hasPassed) store.announce('x', 'expired', key);
+  if (!hasPassed) return;
+  store.touch(key);
+  store.announce('x', 'expired', key);
 }
 
 function runSet(store: Store, args: Args): Reply {
