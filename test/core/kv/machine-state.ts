@@ -20,6 +20,7 @@ export function stateOf(machine: StateMachine) {
     logTimeMs,
     ruleSet: keyspace.rules.number,
     changeCount: keyspace.ownership.changeCount,
+    recentWrites: [keyspace.recentWrites.count, keyspace.recentWrites.save()],
     usedBytes: keyspace.usedBytes,
     scriptRuns: keyspace.scripts.runCount,
     scripts: [...keyspace.scripts.values()],

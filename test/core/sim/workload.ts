@@ -8,6 +8,7 @@ import type { SimNode } from './node.ts';
 import { type Connection, newOperation, type Operation, SimClient } from './operation.ts';
 import { SessionClient } from './session-client.ts';
 import type { WorkloadSettings } from './settings.ts';
+import { Watcher } from './watcher.ts';
 
 /** The most requests on one connection, after which its client opens another. */
 const connectionOperationsMax = 30;
@@ -27,6 +28,7 @@ export class Workload {
   readonly #connections: (Connection | null)[];
   readonly #sessions: readonly SessionClient[];
   readonly #echoes: Operation[] = [];
+  readonly #watcher = new Watcher();
   #lastNumber = 0;
 
   constructor(nodes: readonly SimNode[], settings: WorkloadSettings, prng: Prng) {
@@ -54,14 +56,17 @@ export class Workload {
     const count = prng.between(1, this.#settings.pipelineMax + 1);
     const operations: Operation[] = [];
     for (let at = 0; at < count; at += 1) {
-      operations.push(newOperation(this.#lastNumber, connection, this.#draw(), observedIndex));
+      operations.push(
+        newOperation(this.#lastNumber, connection, this.#draw(connection), observedIndex),
+      );
     }
     return operations;
   }
 
-  #draw(): Command {
+  #draw({ node }: Connection): Command {
     this.#lastNumber += 1;
-    const command = drawCommand(this.#prng, this.#settings, this.#lastNumber);
+    const drawn = drawCommand(this.#prng, this.#settings, this.#lastNumber);
+    const command = this.#watcher.complete(drawn, node);
     return maybeReplace(command, this.#rarePrng, this.#settings, this.#lastNumber);
   }
 
@@ -72,7 +77,7 @@ export class Workload {
     observedIndex: number,
   ): Operation[] {
     const unfinished = session.unfinished();
-    const command = unfinished?.command ?? this.#draw();
+    const command = unfinished?.command ?? this.#draw(connection);
     if (session.waits || command.spec.kind === 'read') {
       const read = command.spec.kind === 'read' ? command : readOf(command);
       return [newOperation(this.#lastNumber, connection, read, observedIndex)];

@@ -95,9 +95,9 @@ const forms = {
   'in a script that then fails': (words: Words) => ['eval', `${call} error('no')`, '0', ...words],
 };
 
-/** Only the state machine's scripts could not call SWAPDB. */
-function inForm(form: (words: Words) => Words, words: Words): Words {
-  return words[0] === 'swapdb' ? words : form(words);
+function isPlain([name = '']: Words): boolean {
+  const spec = findCommand(name);
+  return !spec?.isRefusedInScripts && !spec?.timeout;
 }
 
 const keysIn = (words: Words) => words.slice(1).filter((word) => /^[a-z]/i.test(word));
@@ -122,7 +122,7 @@ for (const [where, form] of Object.entries(forms)) {
       const servers = await begin();
       for (const { words } of eventCases)
         for (let count = 0; count < repeats; count += 1)
-          await compare(servers, keysIn(words), [inForm(form, words)]);
+          await compare(servers, keysIn(words), [isPlain(words) ? form(words) : words]);
     }
   });
 }

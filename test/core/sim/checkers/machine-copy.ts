@@ -22,6 +22,7 @@ export function copyOf(
   copy.rules = keyspace.rules;
   for (const store of keyspace.filled()) copyKeys(store, copy.database(store.number));
   copy.ownership.changeCount = keyspace.ownership.changeCount;
+  copy.recentWrites.restore(keyspace.recentWrites.count, keyspace.recentWrites.save());
   copy.logTimeMs = logTimeMs;
   copy.removeExpired();
   const sameSessions = new Sessions(sessions.countMax);

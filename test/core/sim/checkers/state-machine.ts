@@ -67,6 +67,7 @@ export function isSameKeyspace(a: Keyspace, b: Keyspace): boolean {
   if (!isSameScripts(a.scripts, b.scripts) || !isSameUsers(a.users, b.users)) return false;
   if (a.usedBytes !== b.usedBytes || a.nextDeadlineMs !== b.nextDeadlineMs) return false;
   if (a.ownership.changeCount !== b.ownership.changeCount) return false;
+  if (a.recentWrites.save() !== b.recentWrites.save()) return false;
   const [ours, theirs] = [a.filled(), b.filled()];
   return (
     ours.length === theirs.length &&
