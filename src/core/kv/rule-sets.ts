@@ -144,6 +144,12 @@ export interface RuleSet {
    * @internal
    */
   readonly keepsUsersAs72: boolean;
+  /**
+   * Whether an intersection, a difference and an unsorted SORT cost only the elements that they reach. If not, they
+   * cost all elements of their keys.
+   * @internal
+   */
+  readonly chargesReachedElements: boolean;
 }
 
 /** The original command limits and costs. They apply when a log or snapshot names no later version. */
@@ -177,6 +183,7 @@ export const firstRuleSet: RuleSet = {
   chunksLongStrings: false,
   refusesForgottenSessions: false,
   keepsUsersAs72: false,
+  chargesReachedElements: false,
 };
 
 const secondRuleSet: RuleSet = {
@@ -232,6 +239,7 @@ export const latestRuleSet: RuleSet = {
   chunksLongStrings: true,
   refusesForgottenSessions: true,
   keepsUsersAs72: true,
+  chargesReachedElements: true,
 };
 
 export const allRuleSets: readonly RuleSet[] = [

@@ -77,3 +77,31 @@ test('a transaction that exceeds its work limit midway fails later expensive com
   assert.match(show(reply.items.at(-2) as Reply), /^\(error\) ERR the transaction is too long/);
   assert.deepEqual(reply.items.at(-1), { type: 'integer', value: 1 });
 });
+
+for (const line of [
+  'sinter s few',
+  'sinterstore d few s',
+  'sintercard 2 s few',
+  'sdiff few s',
+  'sdiffstore d few s',
+  'zinter 2 z few',
+  'zinterstore d 2 z few',
+  'zintercard 2 few z',
+  'zdiff 2 few z',
+  'zdiffstore d 2 few z',
+  'sort_ro z by nosort limit 5 3',
+])
+  test(`"${line}" costs only the few elements that it reaches, in a transaction and in a script`, () => {
+    client.run(['sadd', 'few', 'm1', 'm2', 'other']);
+    const alone = show(client.run(line.split(' ')));
+    const reply = exec(times(repeated, [line]));
+    assert.ok(reply.type === 'array');
+    assert.equal(show(reply.items.at(-1) as Reply), alone);
+    const script = 'for i = 1, 1000 do redis.call(unpack(ARGV)) end return 1';
+    assert.equal(show(client.run(['eval', script, '0', ...line.split(' ')])), '(integer) 1');
+  });
+
+for (const line of ['sinter s s', 'sdiff s few', 'zdiff 2 z few', 'sort_ro s by nosort limit 0 1'])
+  test(`"${line}" costs all elements of the large key that it walks`, () => {
+    assert.match(show(exec(times(repeated, [line]))), /^\(error\) ERR the transaction is too long/);
+  });

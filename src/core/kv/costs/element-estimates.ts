@@ -25,6 +25,31 @@ export function wholeKeys(store: Store, args: Args): number {
   return visits;
 }
 
+export type SetOperation = 'union' | 'inter' | 'diff';
+
+/**
+ * Estimates the members that a set operation reaches in the keys that `sourcesIn` finds. An intersection walks its
+ * smallest set, and a difference its first. Both only look those members up in the other sets.
+ */
+export function combinedMembers(
+  operation: SetOperation,
+  sourcesIn: (args: Args) => Args,
+): Estimate {
+  return (store, args) => {
+    if (operation === 'union' || !store.owner.rules.chargesReachedElements)
+      return wholeKeys(store, args);
+    const sizes = sourcesIn(args).map((key) => sizeOf(store.value(key)));
+    const [first = 0] = sizes;
+    const walked = operation === 'diff' ? first : sizes.reduce((a, b) => Math.min(a, b), first);
+    return sizes.reduce((sum, size) => sum + Math.min(size, walked), 0);
+  };
+}
+
+/** Returns a function that finds the keys which follow the `numkeys` argument at `args[at]`. */
+export function countedKeys(at: number): (args: Args) => Args {
+  return (args) => args.slice(at + 1, at + 1 + Number(args[at]));
+}
+
 export function sizeOf(value: Value | undefined): number {
   if (typeof value === 'string') return value.length / bytesPerVisit;
   if (value === undefined) return 0;

@@ -5,7 +5,7 @@
 
 import type { ByteString } from '../../base/index.ts';
 import { keyHash } from '../hashing/shards.ts';
-import { Sequence } from './sequence.ts';
+import { firstNotBefore, Sequence } from './sequence.ts';
 import { sortByNumber } from './sorting.ts';
 
 /**
@@ -59,8 +59,9 @@ export class Dictionary<V> {
     return (other) => {
       const last = part[part.length - 1];
       if (last === undefined || compareEntries(last, other) < 0) {
-        part = this.#entries.partFrom(isBefore(other.hash, other.key));
-        at = 0;
+        const isEarlier = isBefore(other.hash, other.key);
+        part = this.#entries.partFrom(isEarlier);
+        at = firstNotBefore(part, isEarlier);
       }
       while (at < part.length && compareEntries(part[at] as DictionaryEntry<V>, other) < 0) at += 1;
       return part[at]?.key === other.key ? part[at] : undefined;

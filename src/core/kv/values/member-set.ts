@@ -5,7 +5,7 @@ import { digestOf } from '../hashing/digest.ts';
 import { parseInt64 } from '../numbers/integers.ts';
 import { bytesOfPart, Collection } from './collection.ts';
 import { Dictionary, type DictionaryEntry } from './dictionary.ts';
-import { Sequence } from './sequence.ts';
+import { joinParts, Sequence } from './sequence.ts';
 
 /** The maximum size of an intset, whose members are returned in numerical order, as in Redis. */
 const orderedIntegersMax = 512;
@@ -24,11 +24,15 @@ export class MemberSet extends Collection {
 
   /** Bulk-builds a set. `entries` must be sorted by the members' hashes, as `entries()` yields them. */
   static of(entries: readonly DictionaryEntry<null>[]): MemberSet {
-    const areIntegers =
-      entries.length <= orderedIntegersMax && entries.every(({ key }) => parseInt64(key) !== null);
-    const set = new MemberSet(areIntegers, new Dictionary(new Sequence(entries)));
+    const set = new MemberSet(fitIntset(entries), new Dictionary(new Sequence(entries)));
     for (const { key } of entries) set.changed(bytesOfPart(key), digestOf(key));
     return set;
+  }
+
+  /** Lists the members in the order that the set `of(entries)` would, without building it. */
+  static listed(entries: readonly DictionaryEntry<null>[]): ByteString[] {
+    const members = entries.map(({ key }) => key);
+    return fitIntset(entries) ? inNumericalOrder(members) : members;
   }
 
   get encoding(): string {
@@ -110,7 +114,16 @@ export class MemberSet extends Collection {
   }
 
   #inNumericalOrder(): ByteString[] {
-    const members = [...this.#members.parts()].flat().map(({ key }) => BigInt(key));
-    return members.sort((a, b) => (a < b ? -1 : 1)).map(String);
+    return inNumericalOrder(joinParts(this.#members.parts()).map(({ key }) => key));
   }
+}
+
+function fitIntset(entries: readonly DictionaryEntry<null>[]): boolean {
+  return (
+    entries.length <= orderedIntegersMax && entries.every(({ key }) => parseInt64(key) !== null)
+  );
+}
+
+function inNumericalOrder(integers: readonly ByteString[]): ByteString[] {
+  return Array.from(new BigInt64Array(integers.map(BigInt)).sort(), String);
 }

@@ -297,7 +297,7 @@ function childAt<T>(children: readonly Node<T>[], position: number) {
 }
 
 /** Returns the position of the first item for which `isBefore` is false, by bisection. */
-function firstNotBefore<T>(items: readonly T[], isBefore: (item: T) => boolean): number {
+export function firstNotBefore<T>(items: readonly T[], isBefore: (item: T) => boolean): number {
   let low = 0;
   let high = items.length;
   while (low < high) {

@@ -29,6 +29,13 @@ function compactScore(score: number): number {
   return score + 0;
 }
 
+function fitListpack(entries: readonly Scored[]): boolean {
+  return (
+    entries.length <= compactMembersMax &&
+    entries.every(({ key }) => key.length <= compactPartBytesMax)
+  );
+}
+
 export class SortedSet extends Collection {
   readonly type = 'zset';
   readonly #byMember: Dictionary<number>;
@@ -49,16 +56,21 @@ export class SortedSet extends Collection {
 
   /** Bulk-builds a sorted set from the entries of other sets. Members must be unique. */
   static of(found: readonly Scored[]): SortedSet {
-    const isCompact =
-      found.length <= compactMembersMax &&
-      found.every(({ key }) => key.length <= compactPartBytesMax);
-    const entries = isCompact
-      ? found.map((entry) => withValue(entry, compactScore(entry.value)))
-      : found;
-    const byScore = new Sequence(sortByNumber(entries, ({ value }) => value));
-    const set = new SortedSet(isCompact, Dictionary.of(entries), byScore);
+    const entries = SortedSet.listed(found);
+    const isCompact = fitListpack(found);
+    // `found` is often in the dictionary's order already, but may have a score that `listed` has normalized.
+    const byMember = Dictionary.of(isCompact ? entries : found);
+    const set = new SortedSet(isCompact, byMember, new Sequence(entries));
     for (const entry of entries) set.changed(bytesOf(entry), digestOfScored(entry));
     return set;
+  }
+
+  /** Lists the members as the set `of(found)` would, without building it. */
+  static listed(found: readonly Scored[]): readonly Scored[] {
+    const entries = fitListpack(found)
+      ? found.map((entry) => withValue(entry, compactScore(entry.value)))
+      : found;
+    return sortByNumber(entries, ({ value }) => value);
   }
 
   get encoding(): string {

@@ -15,6 +15,7 @@ import { textOf } from '../../values/chunked-string.ts';
 import { Hash } from '../../values/hash.ts';
 import { List } from '../../values/list.ts';
 import { MemberSet } from '../../values/member-set.ts';
+import { joinParts } from '../../values/sequence.ts';
 import { SortedSet } from '../../values/sorted-set.ts';
 
 interface SortOptions {
@@ -71,6 +72,17 @@ function collectionAt(store: Store, key: ByteString): List | MemberSet | SortedS
   return store.readAny<List | MemberSet | SortedSet>(key, [List, MemberSet, SortedSet]);
 }
 
+/** Returns the positions [from, to) that LIMIT selects among `size` elements. */
+function limitIn(size: number, { offset, count }: SortOptions) {
+  const from = Math.min(size, offset);
+  return { from, to: count < 0 ? size : Math.min(size, from + count) };
+}
+
+/** A BY pattern without `*` means "do not sort". */
+function isUnsorted({ by }: SortOptions): boolean {
+  return by !== null && !by.includes('*');
+}
+
 /**
  * Returns how many values the GET patterns of a SORT will look up: one per pattern and element within LIMIT. Returns 0
  * for invalid options or a key of the wrong type. SORT itself does not cap this number; the general cost limit
@@ -79,20 +91,19 @@ function collectionAt(store: Store, key: ByteString): List | MemberSet | SortedS
  */
 function countShownValues(store: Store, args: Args): number {
   const values = unlessRefused(() => {
-    const { offset, count, shown } = readSort(args, false);
-    if (shown.length === 0) return 0;
-    const rest = Math.max(0, (collectionAt(store, args[0] ?? '')?.size ?? 0) - offset);
-    return shown.length * (count < 0 ? rest : Math.min(rest, count));
+    const options = readSort(args, false);
+    if (options.shown.length === 0) return 0;
+    const { from, to } = limitIn(collectionAt(store, args[0] ?? '')?.size ?? 0, options);
+    return options.shown.length * (to - from);
   });
   return values ?? 0;
 }
 
-/** Returns the elements of the collection at `key`, in the collection's natural order. */
-function partsOf(store: Store, key: ByteString): ByteString[] {
-  const value = collectionAt(store, key);
-  if (!value) return [];
-  if (value instanceof SortedSet) return value.slice().map((entry) => entry.key);
-  return [...value.parts()].flat();
+/** Returns the elements at the positions [from, to) of a collection's own order. */
+function partsOf(value: List | SortedSet, from?: number, to?: number): ByteString[] {
+  return value instanceof List
+    ? value.slice(from, to)
+    : value.slice(from, to).map(({ key }) => key);
 }
 
 /**
@@ -137,19 +148,24 @@ function compare(a: Weighted, b: Weighted, isByPattern: boolean): number {
   return isTie ? 0 : a.part < b.part ? -1 : 1;
 }
 
-function sorted(sorting: Sorting, key: ByteString, given: SortOptions): ByteString[] {
-  const { store } = sorting;
-  const parts = partsOf(store, key);
-  const isConstant = given.by !== null && !given.by.includes('*');
-  const isSet = store.value(key) instanceof MemberSet;
-  if (isConstant && !isSet) return given.isDescending ? parts.reverse() : parts;
-  // A BY pattern without `*` means "do not sort". Sets have no order of their own, so they are still sorted
-  // alphabetically, as Redis does for SORT with STORE.
-  const options = isConstant ? { ...given, by: null, isAlphabetic: true } : given;
+/** Returns the elements within LIMIT, in the order that the options ask for. */
+function selected(sorting: Sorting, key: ByteString, given: SortOptions): ByteString[] {
+  const value = collectionAt(sorting.store, key);
+  if (!value) return [];
+  const { size } = value;
+  const { from, to } = limitIn(size, given);
+  const isSet = value instanceof MemberSet;
+  if (isUnsorted(given) && !isSet)
+    return given.isDescending
+      ? partsOf(value, size - to, size - from).reverse()
+      : partsOf(value, from, to);
+  // Sets have no order of their own, so they are still sorted alphabetically, as Redis does for SORT with STORE.
+  const options = isUnsorted(given) ? { ...given, by: null, isAlphabetic: true } : given;
   const sign = given.isDescending ? -1 : 1;
-  return parts
+  return (isSet ? joinParts(value.parts()) : partsOf(value))
     .map((part) => weigh(sorting, part, options))
     .sort((a, b) => sign * compare(a, b, options.by !== null))
+    .slice(from, to)
     .map(({ part }) => part);
 }
 
@@ -163,10 +179,9 @@ function checkStored({ owner }: Store, values: readonly (ByteString | undefined)
 
 function runSort(store: Store, args: Args, isReadOnly: boolean): Reply {
   const options = readSort(args, isReadOnly);
-  const { offset, count, shown, storedIn } = options;
+  const { shown, storedIn } = options;
   const sorting = { store, work: new WorkMeter(store) };
-  const all = sorted(sorting, args[0] ?? '', options);
-  const parts = all.slice(offset, count < 0 ? all.length : offset + count);
+  const parts = selected(sorting, args[0] ?? '', options);
   const found =
     shown.length === 0
       ? parts
@@ -227,9 +242,18 @@ function readsOtherKeys(args: Args): boolean {
   );
 }
 
-/** Estimates the cost of SORT: the collection's size, plus one lookup per element and GET pattern. */
+/** Estimates the cost of SORT: the elements that it reaches, plus one lookup per element and GET pattern. */
 function sortedValues(store: Store, args: Args): number {
-  return wholeKeys(store, args) + countShownValues(store, args);
+  const reached = store.owner.rules.chargesReachedElements ? reachedElements : wholeKeys;
+  return reached(store, args) + countShownValues(store, args);
+}
+
+function reachedElements(store: Store, args: Args): number {
+  const options = readSort(args, false);
+  const value = collectionAt(store, args[0] ?? '');
+  const size = value?.size ?? 0;
+  const { from, to } = limitIn(size, options);
+  return isUnsorted(options) && !(value instanceof MemberSet) ? to - from : size;
 }
 
 export function sortSteps(store: Store, args: Args, usualSteps: number): number {

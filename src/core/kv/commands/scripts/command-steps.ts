@@ -141,7 +141,9 @@ function keySteps(store: Store, cost: ScriptCost, args: Args): number {
     if (typeof value === 'string') steps += value.length >> 6;
     else if (value !== undefined) steps += partSteps * partsOf(store, cost, value);
   }
-  return steps;
+  if (!cost.has.thorough || !cost.elements || !store.owner.rules.chargesReachedElements)
+    return steps;
+  return Math.min(steps, stepsPerVisit * Math.ceil(estimatedElements(cost, store, args)));
 }
 
 function partsOf({ owner }: Store, { has }: ScriptCost, { type, size }: Collection): number {

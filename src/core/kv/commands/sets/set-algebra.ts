@@ -3,7 +3,7 @@
 import { arrayReply, bulkReply, integerReply, type Reply } from '../../../base/index.ts';
 import { type Args, checkBy, countOf, positiveOf, readOptions } from '../../arguments/arguments.ts';
 import { allKeys, basesOf, type CommandSpec, keysAfterCount } from '../../command-spec/command.ts';
-import { wholeKeys } from '../../costs/element-estimates.ts';
+import { combinedMembers, countedKeys, type SetOperation } from '../../costs/element-estimates.ts';
 import { longElementsOfKeys, subtractedFrom } from '../../costs/size-estimates.ts';
 import { refuseCommand } from '../../replies/refusal.ts';
 import type { Store } from '../../store/store.ts';
@@ -45,16 +45,15 @@ function difference([first, ...others]: Sets): Members {
   return members;
 }
 
-function combine(store: Store, keys: Args, operation: (sets: Sets) => Members): MemberSet {
-  return MemberSet.of(operation(keys.map((key) => store.read(key, MemberSet))));
+const operations = { inter: intersection, union, diff: difference };
+
+function combine(store: Store, keys: Args, operation: SetOperation): Members {
+  return operations[operation](keys.map((key) => store.read(key, MemberSet)));
 }
 
 /** Builds the two commands for a set operation, such as SINTER and SINTERSTORE. */
-function commandsFor(
-  name: string,
-  which: string,
-  operation: (sets: Sets) => Members,
-): readonly CommandSpec[] {
+function commandsFor(operation: SetOperation, which: string): readonly CommandSpec[] {
+  const name = `s${operation}`;
   return [
     {
       ...read,
@@ -64,12 +63,12 @@ function commandsFor(
       since: '1.0.0',
       summary: `Lists the members that are ${which}.`,
       cost: {
-        elements: wholeKeys,
-        sizes: [longElementsOfKeys, ...(operation === difference ? [subtractedFrom(0)] : [])],
+        elements: combinedMembers(operation, (keys) => keys),
+        sizes: [longElementsOfKeys, ...(operation === 'diff' ? [subtractedFrom(0)] : [])],
         inScripts: ['thorough', 'slow'],
       },
       run: (store, keys) =>
-        arrayReply(joinParts(combine(store, keys, operation).parts()).map(bulkReply), 'set'),
+        arrayReply(MemberSet.listed(combine(store, keys, operation)).map(bulkReply), 'set'),
     },
     {
       ...write,
@@ -78,15 +77,15 @@ function commandsFor(
       keys: allKeys,
       since: '1.0.0',
       summary: `Like ${name.toUpperCase()}, but writes the members to a destination key and returns their count.`,
-      access: [operation === intersection ? 'RW update' : 'OW update', 'RO access'],
+      access: [operation === 'inter' ? 'RW update' : 'OW update', 'RO access'],
       cost: {
-        elements: wholeKeys,
-        sizes: [longElementsOfKeys, ...(operation === difference ? [subtractedFrom(1)] : [])],
+        elements: combinedMembers(operation, (args) => args.slice(1)),
+        sizes: [longElementsOfKeys, ...(operation === 'diff' ? [subtractedFrom(1)] : [])],
         multiplies: true,
         inScripts: ['thorough', 'slow'],
       },
       run: (store, [to = '', ...keys]) => {
-        const result = combine(store, keys, operation);
+        const result = MemberSet.of(combine(store, keys, operation));
         store.put(to, result);
         return integerReply(result.size);
       },
@@ -110,9 +109,9 @@ function runInterCard(store: Store, args: Args): Reply {
 }
 
 export const setAlgebraCommands: readonly CommandSpec[] = [
-  ...commandsFor('sinter', 'in all the given sets', intersection),
-  ...commandsFor('sunion', 'in any of the given sets', union),
-  ...commandsFor('sdiff', 'in the first set and in none of the others', difference),
+  ...commandsFor('inter', 'in all the given sets'),
+  ...commandsFor('union', 'in any of the given sets'),
+  ...commandsFor('diff', 'in the first set and in none of the others'),
   {
     ...read,
     name: 'sintercard',
@@ -120,7 +119,11 @@ export const setAlgebraCommands: readonly CommandSpec[] = [
     keys: keysAfterCount(1),
     since: '7.0.0',
     summary: 'Counts the members that are in all the given sets, stopping at LIMIT.',
-    cost: { elements: wholeKeys, sizes: [longElementsOfKeys], inScripts: ['thorough', 'slow'] },
+    cost: {
+      elements: combinedMembers('inter', countedKeys(0)),
+      sizes: [longElementsOfKeys],
+      inScripts: ['thorough', 'slow'],
+    },
     check: checkBy(readInterCard),
     run: runInterCard,
   },

@@ -11,12 +11,11 @@ export function scoreReply(score: number | undefined, rules: RuleSet): Reply {
 
 /** Returns an array of members, optionally with scores: interleaved in RESP2, and as pairs in RESP3. */
 export function scoredReply(entries: readonly Scored[], hasScores: boolean, rules: RuleSet): Reply {
-  return hasScores
-    ? arrayReply(
-        entries.flatMap((entry) => pairOf(entry, rules)),
-        'pairs',
-      )
-    : arrayReply(entries.map(({ key }) => bulkReply(key)));
+  if (!hasScores) return arrayReply(entries.map(({ key }) => bulkReply(key)));
+  // A loop is several times faster than `flatMap`.
+  const items: Reply[] = [];
+  for (const { key, value } of entries) items.push(bulkReply(key), scoreReply(value, rules));
+  return arrayReply(items, 'pairs');
 }
 
 export function pairOf({ key, value }: Scored, rules: RuleSet): readonly [Reply, Reply] {

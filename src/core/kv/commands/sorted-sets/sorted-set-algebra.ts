@@ -3,7 +3,7 @@
 import { type ByteString, integerReply } from '../../../base/index.ts';
 import { type Args, checkBy, countOf, numberOf, readOptions } from '../../arguments/arguments.ts';
 import { type CommandSpec, keysAfterCount } from '../../command-spec/command.ts';
-import { wholeKeys } from '../../costs/element-estimates.ts';
+import { combinedMembers, countedKeys, type SetOperation } from '../../costs/element-estimates.ts';
 import { longElementsOfKeys, subtractedFrom } from '../../costs/size-estimates.ts';
 import { parseDouble } from '../../numbers/doubles.ts';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
@@ -15,13 +15,12 @@ import { joinParts } from '../../values/sequence.ts';
 import { type Scored, SortedSet } from '../../values/sorted-set.ts';
 import { scoredReply } from './scored-reply.ts';
 
-type Operation = 'union' | 'inter' | 'diff';
 type Aggregate = (a: number, b: number) => number;
 
 /** Describes one command: its set operation, and whether it stores or counts the result. */
 interface Form {
   readonly name: string;
-  readonly operation: Operation;
+  readonly operation: SetOperation;
   readonly isStored?: boolean;
   readonly isCounted?: boolean;
 }
@@ -150,7 +149,7 @@ function subtract([first, ...others]: readonly (Source | null)[]): Scored[] {
   return left;
 }
 
-function combine(store: Store, operation: Operation, combination: Combination): Scored[] {
+function combine(store: Store, operation: SetOperation, combination: Combination): Scored[] {
   const sources = sourcesOf(store, combination);
   if (operation === 'diff') return subtract(sources);
   // Smallest set first. The order is observable, because floating point addition is not associative.
@@ -160,7 +159,7 @@ function combine(store: Store, operation: Operation, combination: Combination): 
 
 const common = { group: 'sorted-set', arity: -3, keys: keysAfterCount(1) } as const;
 
-function combineCommand(operation: Operation, which: string): CommandSpec {
+function combineCommand(operation: SetOperation, which: string): CommandSpec {
   const form = { name: `z${operation}`, operation };
   return {
     ...common,
@@ -170,19 +169,19 @@ function combineCommand(operation: Operation, which: string): CommandSpec {
     since: '6.2.0',
     summary: `Lists, by score, the members that are ${which}.`,
     cost: {
-      elements: wholeKeys,
+      elements: combinedMembers(operation, countedKeys(0)),
       sizes: [longElementsOfKeys, ...(operation === 'diff' ? [subtractedFrom(1)] : [])],
       inScripts: ['thorough', 'tree', 'slow'],
     },
     run: (store, args) => {
       const combination = readCombination(args, form, store.owner.rules);
-      const result = SortedSet.of(combine(store, operation, combination));
-      return scoredReply(result.slice(), combination.hasScores, store.owner.rules);
+      const result = SortedSet.listed(combine(store, operation, combination));
+      return scoredReply(result, combination.hasScores, store.owner.rules);
     },
   };
 }
 
-function storeCommand(operation: Operation, since: string): CommandSpec {
+function storeCommand(operation: SetOperation, since: string): CommandSpec {
   const form = { name: `z${operation}store`, operation, isStored: true };
   return {
     ...common,
@@ -195,7 +194,7 @@ function storeCommand(operation: Operation, since: string): CommandSpec {
     summary: `Like Z${operation.toUpperCase()}, but writes the members to a destination key and returns their count.`,
     access: ['OW update', 'RO access'],
     cost: {
-      elements: wholeKeys,
+      elements: combinedMembers(operation, countedKeys(1)),
       sizes: [longElementsOfKeys, ...(operation === 'diff' ? [subtractedFrom(2)] : [])],
       multiplies: true,
       inScripts: ['thorough', 'tree', 'slow'],
@@ -227,7 +226,7 @@ export const sortedSetAlgebraCommands: readonly CommandSpec[] = [
     since: '7.0.0',
     summary: 'Counts the members that are in all the given sorted sets, stopping at LIMIT.',
     cost: {
-      elements: wholeKeys,
+      elements: combinedMembers('inter', countedKeys(0)),
       sizes: [longElementsOfKeys],
       inScripts: ['thorough', 'tree', 'slow'],
     },
