@@ -19,6 +19,8 @@ const unsafe = /[^ -~\x80-\xff]/;
 const allUnsafe = /[^ -~\x80-\xff]/g;
 /** Values beyond this size are encoded in pieces of this size. */
 const pieceBytesMax = 64 * 1024;
+/** The items of a long array are gathered into pieces of at least this size. */
+const gatheredBytesMin = 8 * 1024;
 
 /** The approximate framing overhead of one array item: its header and CR LF. */
 const itemBytes = 10;
@@ -31,6 +33,12 @@ const nullArrays = { 2: '*-1\r\n', 3: '_\r\n' } as const;
 const smallIntegers: readonly ByteString[] = Array.from(
   { length: 1024 },
   (_, value) => `:${value}\r\n`,
+);
+
+/** Building each header anew would double the time to encode a long list of short strings. */
+const shortBulkHeaders: readonly ByteString[] = Array.from(
+  { length: 256 },
+  (_, length) => `$${length}\r\n`,
 );
 
 /**
@@ -63,7 +71,9 @@ export function sizeOfReply(reply: Reply): number {
 }
 
 function sizeOfAll(replies: readonly Reply[]): number {
-  return replies.reduce((sum, reply) => sum + itemBytes + sizeOfReply(reply), 0);
+  let bytes = itemBytes * replies.length;
+  for (const reply of replies) bytes += sizeOfReply(reply);
+  return bytes;
 }
 
 /** Returns the strings of at least `bytesMin` bytes that encoding a reply would read. */
@@ -85,7 +95,7 @@ export function* encodeReplyPieces(reply: Reply, protocol: 2 | 3): Generator<Byt
   } else if (reply.type === 'array' || reply.type === 'map') {
     const { header, items } = formOf(reply, protocol);
     yield header;
-    for (const item of items) yield* encodeReplyPieces(item, protocol);
+    yield* piecesOfItems(items, protocol);
   } else if (reply.type === 'bulk' && reply.bytes.length > pieceBytesMax) {
     yield headerOf(reply, protocol);
     for (let at = 0; at < reply.bytes.length; at += pieceBytesMax) {
@@ -95,6 +105,20 @@ export function* encodeReplyPieces(reply: Reply, protocol: 2 | 3): Generator<Byt
   } else {
     yield encode(reply, protocol);
   }
+}
+
+/** Gathers small items into one piece, because a piece costs several times as much as encoding a short string. */
+function* piecesOfItems(items: readonly Reply[], protocol: 2 | 3): Generator<ByteString, void> {
+  let text = '';
+  for (const item of items) {
+    const isSmall = sizeOfReply(item) <= gatheredBytesMin;
+    if (isSmall) text += encode(item, protocol);
+    if (isSmall && text.length < gatheredBytesMin) continue;
+    if (text !== '') yield text;
+    text = '';
+    if (!isSmall) yield* encodeReplyPieces(item, protocol);
+  }
+  if (text !== '') yield text;
 }
 
 function encode(reply: Reply, protocol: 2 | 3): ByteString {
@@ -124,7 +148,7 @@ function headerOf(
   { bytes, resp3 }: Extract<Reply, { readonly type: 'bulk' }>,
   protocol: 2 | 3,
 ): ByteString {
-  if (!resp3 || protocol === 2) return `$${bytes.length}\r\n`;
+  if (!resp3 || protocol === 2) return shortBulkHeaders[bytes.length] ?? `$${bytes.length}\r\n`;
   return resp3 === 'double' ? ',' : `=${textFormat.length + bytes.length}\r\n${textFormat}`;
 }
 
@@ -135,7 +159,10 @@ function formOf(
   if (reply.type === 'map') {
     const { pairs } = reply;
     const header = protocol === 2 ? `*${2 * pairs.length}` : `%${pairs.length}`;
-    return { header: `${header}\r\n`, items: pairs.flat() };
+    // A loop is several times faster than `flat`.
+    const items: Reply[] = [];
+    for (const pair of pairs) items.push(pair[0], pair[1]);
+    return { header: `${header}\r\n`, items };
   }
   const { items, resp3 } = reply;
   switch (protocol === 3 ? resp3 : undefined) {

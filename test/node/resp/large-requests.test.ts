@@ -92,6 +92,14 @@ test('a map reply with a large value is encoded in pieces of at most 64 KiB', ()
   }
 });
 
+test('an array of many short items, with long ones among them, is encoded in few pieces and in order', () => {
+  const short = Array.from({ length: 20_000 }, (_, at) => bulkReply(`item ${at}`));
+  const reply = arrayReply([...short, bulkReply(textOf(100_000)), arrayReply(short), ...short]);
+  const pieces = [...encodeReplyPieces(reply, 2)];
+  assert.equal(pieces.join(''), encodeReply(reply, 2));
+  assert.ok(pieces.length < 200 && pieces.every(({ length }) => length <= 64 * 1024));
+});
+
 test('the long strings of a reply are found at any depth, unless the reply is too large to be sent', () => {
   const nested = arrayReply([bulkReply('abc'), mapReply([[bulkReply('ab'), bulkReply('abcd')]])]);
   assert.deepEqual(longBulksOf(nested, 3), ['abc', 'abcd']);

@@ -28,6 +28,7 @@ import type { RuleSet } from '../../rule-sets.ts';
 import { drawPositions, readDraw } from '../../store/random.ts';
 import type { Store } from '../../store/store.ts';
 import { type Field, Hash } from '../../values/hash.ts';
+import { joinParts } from '../../values/sequence.ts';
 import { counting, deleting } from '../collections.ts';
 import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.ts';
 
@@ -102,14 +103,14 @@ function runHrandField(store: Store, args: Args): Reply {
   const fields = hash.pick(drawPositions(store.draws.prng(), hash.size, count));
   if (!options) return bulkOrNull(fields[0]?.[0]);
   return hasValues
-    ? arrayReply(fields.flat().map(bulkReply), 'pairs')
+    ? arrayReply(joinParts(fields).map(bulkReply), 'pairs')
     : arrayReply(fields.map(([name]) => bulkReply(name)));
 }
 
 function runHscan(store: Store, [key = '', ...words]: Args): Reply {
   const { cursor, count, matches } = scanOptionsOf(store, words);
   const { fields, next } = store.read(key, Hash)?.scan(cursor, count) ?? { fields: [], next: 0 };
-  return scanReply(next, fields.filter(([name]) => matches(name)).flat());
+  return scanReply(next, joinParts(fields.filter(([name]) => matches(name))));
 }
 
 export const hashCommands: readonly CommandSpec[] = [
