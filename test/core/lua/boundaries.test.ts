@@ -1,4 +1,4 @@
-/** Compares Lua's operators and libraries at the boundaries of their arguments with the recorded results of Redis 7.0. */
+/** Compares Lua's operators and libraries at the boundaries of their arguments with the recorded results of Redis 7.2. */
 
 import { test } from 'node:test';
 import { MachinePeer } from '../../product/redis/peers.ts';
@@ -7,7 +7,6 @@ import { answersIn, boundaryScripts, luaTable } from './boundaries.ts';
 
 test(`the calls in ${luaTable} have the same results as in Redis`, () => {
   const machine = new MachinePeer();
-  machine.reset('7.0.15');
   const answers = boundaryScripts().flatMap((words) => answersIn(machine.ask(words, 2)));
   assertRecorded(luaTable, answers, 'redis/boundaries');
 });

@@ -11,7 +11,6 @@ import { answersIn, boundaryScripts, orderTable } from './boundaries.ts';
 
 test(`the statements in ${orderTable} have the same events and results as in Redis`, () => {
   const machine = new MachinePeer();
-  machine.reset('7.2.0');
   const answers = boundaryScripts(orderTable).flatMap((words) => answersIn(machine.ask(words, 2)));
   assertRecorded(orderTable, answers, 'redis/boundaries');
 });

@@ -6,7 +6,6 @@ import { probeFiles, readProbes, showTree } from './probes.ts';
 for (const file of probeFiles) {
   test(`the scripts in ${file} return the same replies as Redis`, () => {
     const machine = new MachinePeer();
-    machine.reset('7.0.15');
     for (const { words, reply } of readProbes(file)) {
       machine.ask(['flushall'], 2);
       const advice = `The expected reply is that of Redis itself, so fix the code. The script:\n${words[1]}`;

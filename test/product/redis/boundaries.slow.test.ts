@@ -10,7 +10,7 @@ import { type Answer, checkRecording } from '../../core/kv/recordings.ts';
 import { answersIn, boundaryScripts, luaTable, orderTable } from '../../core/lua/boundaries.ts';
 import { missing } from '../../helpers/tools.ts';
 import { RedisPeer } from './peers.ts';
-import { type ReplyTree, sentText } from './reply-text.ts';
+import { itemsOf, type ReplyTree, sentText } from './reply-text.ts';
 
 const skip = missing('redis-server');
 const recorder = 'redis/boundaries';
@@ -48,8 +48,6 @@ for (const table of [luaTable, orderTable])
       answers.push(...(await redis.ask([script])).flatMap(answersIn));
     checkRecording(table, answers, recorder);
   });
-
-const itemsOf = (reply?: ReplyTree) => (reply && 'items' in reply ? reply.items : []);
 
 function wordsOf(reply?: ReplyTree): string[] {
   if (!reply || 'items' in reply) return itemsOf(reply).flatMap(wordsOf);

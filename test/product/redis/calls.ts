@@ -4,14 +4,8 @@ import { fc } from '../../helpers/fast-check.ts';
 
 type Word = fc.Arbitrary<string>;
 
-/**
- * A generated command. If Redis leaves the order of the reply's items unspecified, they are sorted before comparing, in
- * groups of `unordered` items (2 for field-value pairs). `unordered` is 0 if the order matters.
- */
-export interface Call {
-  readonly words: readonly string[];
-  readonly unordered: number;
-}
+/** A command's name and arguments. */
+export type Call = readonly string[];
 
 /**
  * Uses few key names, so that commands hit the same keys. Occasionally picks a key of another type.
@@ -38,9 +32,16 @@ export const integer = fc.oneof(
   { weight: 8, arbitrary: fc.integer({ min: -6, max: 6 }).map(String) },
   { weight: 1, arbitrary: fc.constantFrom('', 'x', '1.5', '9223372036854775807', '+1', ' 1') },
 );
+/** An index for LSET, without the huge one that overflows in Redis 7.2. */
+export const smallIndex = integer.filter((digits) => digits.length < 10);
 export const float = fc.oneof(
   { weight: 4, arbitrary: fc.integer({ min: -4, max: 4 }).map(String) },
   { weight: 4, arbitrary: fc.constantFrom('0.1', '1.5', '-2.25', '3e2', '1e20', '.5', '1e-5') },
+  { weight: 1, arbitrary: fc.double({ noNaN: true, noDefaultInfinity: true }).map(String) },
+  {
+    weight: 1,
+    arbitrary: fc.tuple(fc.integer(), fc.nat(12)).map(([digits, places]) => `${digits}e-${places}`),
+  },
   { weight: 1, arbitrary: fc.constantFrom('inf', '-inf', 'nan', 'x', '', '-0', '1e400') },
 );
 
@@ -62,15 +63,7 @@ type Part = Word | fc.Arbitrary<readonly string[]>;
 
 /** Generates a command. A part may be one word or several. */
 export function call(name: string, ...parts: readonly Part[]): fc.Arbitrary<Call> {
-  return unorderedCall(0, name, ...parts);
-}
-
-export function unorderedCall(
-  unordered: number,
-  name: string,
-  ...parts: readonly Part[]
-): fc.Arbitrary<Call> {
   return fc
     .tuple(...(parts as readonly fc.Arbitrary<string | readonly string[]>[]))
-    .map((drawn) => ({ words: [name, ...drawn.flat()], unordered }));
+    .map((drawn) => [name, ...drawn.flat()]);
 }

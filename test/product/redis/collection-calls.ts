@@ -1,7 +1,7 @@
 /** Generates hash, list, set and sorted set commands for the differential test. */
 
 import { fc } from '../../helpers/fast-check.ts';
-import { call, float, integer, key, maybe, member, some, unorderedCall, word } from './calls.ts';
+import { call, float, integer, key, maybe, member, smallIndex, some, word } from './calls.ts';
 
 const pairs = fc.array(fc.tuple(member, member), { minLength: 1, maxLength: 3 });
 const scored = fc.array(fc.tuple(float, member), { minLength: 1, maxLength: 3 });
@@ -12,6 +12,17 @@ const flat = (drawn: fc.Arbitrary<[string, string][]>) => drawn.map((each) => ea
  */
 const all = fc.constantFrom('1000', '0', '', 'x');
 
+/** The arguments of a scan that returns everything in one call, because each server has cursors of its own. */
+export const wholeScan = [
+  word('0'),
+  fc.tuple(
+    word('count'),
+    all.filter((count) => count !== '0'),
+  ),
+  maybe(word('match'), fc.constantFrom('*', 'a*', '?', '*1', '[^a]*')),
+] as const;
+const timeout = fc.constantFrom('0', '0.1', '-1', 'x', '1e16');
+
 export const hashCalls = [
   call('hset', key.hash, flat(pairs)),
   call('hset', key.hash, flat(pairs)),
@@ -20,16 +31,17 @@ export const hashCalls = [
   call('hsetnx', key.hash, member, member),
   call('hget', key.hash, member),
   call('hmget', key.hash, some(member)),
-  unorderedCall(2, 'hgetall', key.hash),
-  unorderedCall(1, 'hkeys', key.hash),
-  unorderedCall(1, 'hvals', key.hash),
+  call('hgetall', key.hash),
+  call('hkeys', key.hash),
+  call('hvals', key.hash),
   call('hdel', key.hash, some(member)),
+  call('hscan', key.hash, ...wholeScan),
   call('hlen', key.hash),
   call('hexists', key.hash, member),
   call('hstrlen', key.hash, member),
   call('hincrby', key.hash, member, integer),
   call('hincrbyfloat', key.hash, member, float),
-  unorderedCall(1, 'hrandfield', key.hash, all, maybe(word('withvalues'))),
+  call('hrandfield', key.hash, all, maybe(word('withvalues'))),
 ];
 
 export const setCalls = [
@@ -38,14 +50,15 @@ export const setCalls = [
   call('sadd', key.set, some(integer)),
   call('srem', key.set, some(member)),
   call('smove', key.set, key.set, member),
-  unorderedCall(1, 'spop', key.set, all),
+  call('spop', key.set, all),
+  call('sscan', key.set, ...wholeScan),
   call('scard', key.set),
   call('sismember', key.set, member),
   call('smismember', key.set, some(member)),
-  unorderedCall(1, 'smembers', key.set),
-  unorderedCall(1, 'srandmember', key.set, all),
+  call('smembers', key.set),
+  call('srandmember', key.set, all),
   ...['sinter', 'sunion', 'sdiff'].flatMap((name) => [
-    unorderedCall(1, name, some(key.set)),
+    call(name, some(key.set)),
     call(`${name}store`, key.set, some(key.set)),
   ]),
   call(
@@ -65,7 +78,7 @@ export const listCalls = [
   call('llen', key.list),
   call('lrange', key.list, integer, integer),
   call('lindex', key.list, integer),
-  call('lset', key.list, integer, member),
+  call('lset', key.list, smallIndex, member),
   call('linsert', key.list, word('before', 'after', 'in'), member, member),
   call('lrem', key.list, integer, member),
   call('ltrim', key.list, integer, integer),
@@ -78,6 +91,8 @@ export const listCalls = [
     maybe(word('maxlen'), integer),
   ),
   call('lmove', key.list, key.list, end, end),
+  ...['blpop', 'brpop'].map((name) => call(name, some(key.list, 2), timeout)),
+  call('blmove', key.list, key.list, end, end, timeout),
   call('rpoplpush', key.list, key.list),
   call(
     'lmpop',
@@ -117,11 +132,12 @@ export const sortedSetCalls = [
   ),
   call('zincrby', key.zset, float, member),
   call('zrem', key.zset, some(member)),
+  call('zscan', key.zset, ...wholeScan),
   call('zcard', key.zset),
   call('zscore', key.zset, member),
   call('zmscore', key.zset, some(member)),
-  call('zrank', key.zset, member),
-  call('zrevrank', key.zset, member),
+  ...['zrank', 'zrevrank'].map((name) => call(name, key.zset, member, maybe(word('withscore')))),
+  ...['bzpopmin', 'bzpopmax'].map((name) => call(name, some(key.zset, 2), timeout)),
   call('zcount', key.zset, scoreEnd, scoreEnd),
   call('zrange', key.zset, integer, integer, maybe(word('rev')), scores),
   call('zrange', key.zset, scoreEnd, scoreEnd, word('byscore'), maybe(word('rev')), limit, scores),
@@ -134,7 +150,7 @@ export const sortedSetCalls = [
   call('zpopmin', key.zset, maybe(integer)),
   call('zpopmax', key.zset, maybe(integer)),
   call('zmpop', count, some(key.zset, 2), word('min', 'max'), maybe(word('count'), integer)),
-  unorderedCall(1, 'zrandmember', key.zset, all, fc.constant([])),
+  call('zrandmember', key.zset, all),
   ...['zunion', 'zinter'].map((name) => call(name, ...combined, ...weighted, scores)),
   ...['zunionstore', 'zinterstore'].map((name) => call(name, key.zset, ...combined, ...weighted)),
   call('zdiff', ...combined, scores),

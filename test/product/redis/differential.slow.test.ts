@@ -1,46 +1,48 @@
 /**
- * Sends the same random commands to the state machine and to redis-server 7.0, and compares all
+ * Sends the same random commands to the state machine and to redis-server 7.2, on the same clock, and compares all
  * replies byte for byte. `CALLS=100000 npm test -- redis/differential` sends more than usual.
  */
 
 import assert from 'node:assert/strict';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { fc } from '../../helpers/fast-check.ts';
+import { fileScope } from '../../helpers/resources.ts';
 import { missing } from '../../helpers/tools.ts';
 import { callGroups } from './call-groups.ts';
 import type { Call } from './calls.ts';
-import { MachinePeer, RedisPeer } from './peers.ts';
-import { replyText } from './reply-text.ts';
+import { FrozenRedis } from './frozen-redis.ts';
+import { grammarCalls, grammarStart } from './grammar-calls.ts';
+import { compareRuns } from './runs.ts';
+import { expiryCalls, idleCalls } from './time-calls.ts';
+import { startDateMs } from './timed-machine.ts';
+import { play, timedRunsOf } from './timed-runs.ts';
 
-/** The total number of commands across all tests. */
-const callCount = Number(process.env.CALLS ?? 5000);
-const callsPerRun = 30;
+/** The total number of random commands across all tests. */
+const callCount = Number(process.env.CALLS ?? 20_000);
+/** The grammar has every command, so it gets as many calls as this number of the other groups. */
+const grammarShares = 6;
 
-const skip = missing('redis-server');
-const redis = skip ? null : RedisPeer.start({ after });
-const machine = new MachinePeer();
+const groups = { ...callGroups, 'keys that expire': expiryCalls, 'idle consumers': idleCalls };
+const share = callCount / (Object.keys(groups).length + grammarShares);
 
-for (const [what, calls] of Object.entries(callGroups)) {
-  test(`replies match those of Redis for random commands on ${what}`, { skip }, async () => {
-    const drawn = fc.array(fc.oneof(...calls), { minLength: 1, maxLength: callsPerRun });
-    const numRuns = Math.ceil((2 * callCount) / callsPerRun / Object.keys(callGroups).length);
-    await fc.assert(fc.property(drawn, fc.constantFrom(2, 3), compare), { numRuns });
-  });
+const skip = missing('redis-server') || missing('faketime');
+const scope = fileScope();
+let started: Promise<FrozenRedis> | undefined;
+
+async function compare(calls: fc.Arbitrary<Call>, given: readonly Call[], count: number) {
+  started ??= FrozenRedis.start(scope, startDateMs);
+  const redis = await started;
+  assert.match(await redis.peer.version(), /^7\.2\./);
+  await compareRuns(timedRunsOf(calls), count, (run) => play(redis, given, run));
 }
 
-async function compare(calls: readonly Call[], protocol: 2 | 3): Promise<void> {
-  const peer = await redis;
-  assert.ok(peer);
-  machine.reset(await peer.version());
-  const start = [['hello', String(protocol)], ['select', '0'], ['flushall'], ['function', 'flush']];
-  const replies = (await peer.ask([...start, ...calls.map(({ words }) => words)])).slice(4);
-  const [ours, theirs] = [[] as string[], [] as string[]];
-  calls.forEach(({ words, unordered }, at) => {
-    const shown = words.map((word) => JSON.stringify(word)).join(' ');
-    const theirReply = replies[at];
-    assert.ok(theirReply);
-    ours.push(`${shown} -> ${replyText(machine.ask(words, protocol), unordered)}`);
-    theirs.push(`${shown} -> ${replyText(theirReply, unordered)}`);
-  });
-  assert.deepEqual(ours, theirs);
-}
+for (const [what, calls] of Object.entries(groups))
+  test(`replies match those of Redis for random commands on ${what}`, { skip }, () =>
+    compare(fc.oneof(...calls), [], share),
+  );
+
+test(
+  'replies match those of Redis for random calls from the grammar of all commands',
+  { skip },
+  () => compare(grammarCalls, grammarStart, grammarShares * share),
+);

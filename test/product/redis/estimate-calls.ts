@@ -18,8 +18,7 @@ export const hyperLogLogCalls = [
   call('type', key.string),
 ];
 
-/** Formats a coordinate. Avoids -0, because only Redis prints its sign in error messages. */
-const digitsOf = (degrees: number) => degrees.toFixed(6).replace(/^-0\.0+$/, '0');
+const digitsOf = (degrees: number) => degrees.toFixed(6);
 
 const longitude = fc.oneof(
   fc.double({ min: -180, max: 180, noNaN: true }).map(digitsOf),

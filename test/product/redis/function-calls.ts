@@ -1,7 +1,7 @@
 /** Generates FUNCTION and FCALL commands for the differential test. */
 
 import { fc } from '../../helpers/fast-check.ts';
-import { call, integer, key, maybe, member, unorderedCall, word } from './calls.ts';
+import { call, integer, key, maybe, member, word } from './calls.ts';
 
 /** Lua bodies of function libraries. Each line is a complete body. */
 const bodies = [
@@ -49,8 +49,8 @@ export const functionCalls = [
   call('function', word('load'), word('replace'), code),
   call('function', word('load'), code),
   call('function', word('delete'), fc.constantFrom('one', 'two', 'other')),
-  unorderedCall(1, 'function', word('list'), word('libraryname'), fc.constantFrom('one', 't*')),
-  unorderedCall(1, 'function', word('list'), maybe(word('withcode', 'other', 'libraryname'))),
+  call('function', word('list'), word('libraryname'), fc.constantFrom('one', 't*')),
+  call('function', word('list'), maybe(word('withcode', 'other', 'libraryname'))),
   call('function', word('stats', 'kill', 'nothing')),
   call('fcall', name, count, key.string, maybe(member)),
   call('fcall', name, count, key.string, maybe(member)),

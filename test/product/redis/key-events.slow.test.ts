@@ -1,5 +1,5 @@
 /**
- * Compares keyspace events with those of redis-server 7.0 or 7.2: their names, keys, classes and order. `CALLS` sets
+ * Compares keyspace events with those of redis-server 7.2: their names, keys, classes and order. `CALLS` sets
  * the number of random calls, as in differential.slow.test.ts.
  */
 
@@ -7,11 +7,12 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { eventCases } from '../../core/kv/event-cases.ts';
 import { eventsOf, eventText } from '../../core/kv/keyspace-events.ts';
+import { MachineClient } from '../../core/kv/transcript.ts';
 import { fc } from '../../helpers/fast-check.ts';
 import { missing } from '../../helpers/tools.ts';
 import { callGroups } from './call-groups.ts';
 import type { Call } from './calls.ts';
-import { clientLikeRedis, RedisPeer } from './peers.ts';
+import { RedisPeer } from './peers.ts';
 import type { ReplyTree } from './reply-text.ts';
 
 /** Commands whose events are compared together. */
@@ -28,7 +29,7 @@ async function start() {
   const redis = await RedisPeer.start({ after });
   const listener = await redis.another({ after });
   await listener.ask([['psubscribe', '__keyevent@*']]);
-  return { redis, listener, isOld: (await redis.version()).startsWith('7.0.') };
+  return { redis, listener };
 }
 
 /** Returns the text of a bulk string. */
@@ -93,7 +94,7 @@ test('Redis sends exactly the keyspace events that our unit tests expect', { ski
  * Returns the commands to send for one random call. With `hasTtls`, each key gets a TTL before the call and a PERSIST
  * after it, so that a `persist` event shows whether the call kept the TTL.
  */
-function stepOf({ words }: Call, hasTtls: boolean): Step {
+function stepOf(words: Call, hasTtls: boolean): Step {
   const keys = hasTtls ? words.filter((word) => /^[a-z]+[1-3]$/.test(word)) : [];
   return [
     ...keys.map((key) => ['expire', key, '9000']),
@@ -104,11 +105,10 @@ function stepOf({ words }: Call, hasTtls: boolean): Step {
 }
 
 async function compare(calls: readonly Call[], hasTtls: boolean): Promise<void> {
-  const { isOld } = (await started) ?? assert.fail();
-  const client = clientLikeRedis(isOld);
+  const client = new MachineClient();
   const steps = calls.map((call) => stepOf(call, hasTtls));
   const shown = (events: readonly string[], at: number) =>
-    `${calls[at]?.words.join(' ')} -> ${events.join(', ')}`;
+    `${calls[at]?.join(' ')} -> ${events.join(', ')}`;
   assert.deepEqual(
     steps.map((step) => eventsOf(client, step)).map(shown),
     (await eventsInRedis(steps)).map(shown),

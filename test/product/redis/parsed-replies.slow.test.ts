@@ -17,7 +17,7 @@ import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources
 import { steadyTiming } from '../../helpers/timing.ts';
 import { missing } from '../../helpers/tools.ts';
 import { RedisPeer } from './peers.ts';
-import type { ReplyTree } from './reply-text.ts';
+import { itemsOf, type ReplyTree } from './reply-text.ts';
 
 type Words = readonly string[];
 
@@ -198,10 +198,6 @@ test('COMMAND reports the same arity and key positions as Redis', { skip }, asyn
     'sunsubscribe',
   ]);
 });
-
-function itemsOf(reply: ReplyTree | undefined): readonly ReplyTree[] {
-  return reply && 'items' in reply ? reply.items : [];
-}
 
 /** Commands that the random generator omits, or only sometimes produces. */
 const furtherCalls = [

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import { allRuleSets, latestRuleSet } from '../../../src/core/kv/rule-sets.ts';
+import type { Reply } from '../../../src/core/base/index.ts';
 import { encodeReply } from '../../../src/node/resp/index.ts';
 import { MachineClient } from '../../core/kv/transcript.ts';
 import { reservePorts } from '../../helpers/ports.ts';
@@ -33,10 +33,14 @@ export class RedisPeer {
   }
 
   /** Starts redis-server with only these arguments and a free port. */
-  static async launch(t: CleanupScope, args: readonly string[]): Promise<RedisPeer> {
+  static async launch(
+    t: CleanupScope,
+    args: readonly string[],
+    env = process.env,
+  ): Promise<RedisPeer> {
     const port = await reservePorts(1);
     const flags = [...args, '--port', String(port)];
-    endWithTest(t, spawn('redis-server', flags, { stdio: 'ignore' }));
+    endWithTest(t, spawn('redis-server', flags, { stdio: 'ignore', env }));
     for (;;) {
       const socket = connect(port, '127.0.0.1');
       try {
@@ -92,7 +96,7 @@ export class RedisPeer {
       const [chunk] = (await once(this.#socket, 'data')) as [Buffer];
       text += chunk.toString('latin1');
       const split = splitReplies(text);
-      replies = [...replies, ...split.replies];
+      replies = replies.concat(split.replies);
       text = split.rest;
     }
     return replies;
@@ -103,23 +107,15 @@ function encode(words: Words): string {
   return `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
 }
 
-/** Returns a client with the latest rule set, less what Redis 7.2 changed if the Redis to compare with is 7.0. */
-export function clientLikeRedis(is70: boolean): MachineClient {
-  const rules = { ...latestRuleSet, redisVersion: '7.0.0', followsStreamsOf72: false } as const;
-  return new MachineClient(is70 ? allRuleSets.with(-1, rules) : allRuleSets);
-}
-
 /** The state machine and the reply encoder, without a cluster. */
 export class MachinePeer {
-  #client = new MachineClient();
-
-  /** Resets to an empty state, for a comparison with this version of Redis. */
-  reset(version: string): void {
-    this.#client = clientLikeRedis(version.startsWith('7.0.'));
-  }
+  readonly #client = new MachineClient();
 
   ask(words: Words, protocol: 2 | 3): ReplyTree {
-    const text = encodeReply(this.#client.run(words), protocol);
-    return splitReplies(text).replies[0] as ReplyTree;
+    return treeOf(this.#client.run(words), protocol);
   }
+}
+
+export function treeOf(reply: Reply, protocol: 2 | 3): ReplyTree {
+  return splitReplies(encodeReply(reply, protocol)).replies[0] as ReplyTree;
 }

@@ -46,6 +46,10 @@ function readReply(text: string, at: number): { reply: ReplyTree; end: number } 
   return { reply: { header: line, items }, end };
 }
 
+export function itemsOf(reply: ReplyTree | undefined): readonly ReplyTree[] {
+  return reply && 'items' in reply ? reply.items : [];
+}
+
 /** Prints a reply. If `unordered` is not 0, its items are sorted in groups of that size. */
 export function replyText(reply: ReplyTree, unordered = 0): string {
   if ('line' in reply) return JSON.stringify(reply.line);

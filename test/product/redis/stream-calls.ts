@@ -1,7 +1,4 @@
-/**
- * Generates stream commands for the differential test. The servers' clocks differ, so no reply may
- * contain a time.
- */
+/** Generates stream commands for the differential test. Those whose replies contain a time are in time-calls.ts. */
 
 import { fc } from '../../helpers/fast-check.ts';
 import { call, integer, keyOf, maybe, member, some, word } from './calls.ts';

@@ -1,7 +1,8 @@
 /** Generates string and generic key commands for the differential test. */
 
 import { fc } from '../../helpers/fast-check.ts';
-import { call, float, integer, key, maybe, member, some, unorderedCall, word } from './calls.ts';
+import { call, float, integer, key, maybe, member, some, word } from './calls.ts';
+import { wholeScan } from './collection-calls.ts';
 
 const text = fc.oneof(member, integer, float, fc.constantFrom('hello world', 'x'.repeat(50)));
 const lifetime = fc.constantFrom('100', '5000', '0', '-1', 'x', '9223372036854775807');
@@ -102,9 +103,14 @@ export const keyCalls = [
   call('ttl', any),
   call('persist', any),
   call('dbsize'),
-  unorderedCall(1, 'keys', fc.constantFrom('*', '*1', 'h?sh[1-2]', '\\*', 'l*t*')),
+  call('keys', fc.constantFrom('*', '*1', 'h?sh[1-2]', '\\*', 'l*t*')),
+  call('scan', ...wholeScan, maybe(word('type'), word('set', 'list', 'string', 'other'))),
   // REFCOUNT is omitted, because it depends on whether Redis created the value with COPY.
-  call('object', word('encoding', 'nothing'), fc.constantFrom('hash1', 'set1', 'none')),
+  call(
+    'object',
+    word('encoding', 'nothing'),
+    fc.constantFrom('hash1', 'set1', 'list1', 'zset1', 'none'),
+  ),
   call(
     'sort',
     any,
@@ -117,7 +123,7 @@ export const keyCalls = [
     maybe(word('asc', 'desc')),
     maybe(word('store'), any),
   ),
-  unorderedCall(1, 'sort', any, word('by'), sortingPattern, word('alpha')),
+  call('sort', any, word('by'), sortingPattern, word('alpha')),
   call('sort_ro', any, maybe(word('alpha', 'store'))),
   call('lrange', any, fc.constant('0'), fc.constant('-1')),
   call('zrange', any, fc.constant('0'), fc.constant('-1'), fc.constant('withscores')),

@@ -1,0 +1,41 @@
+/** Generates calls of every command from the fuzzer's grammar, which has more options and stranger arguments. */
+
+import { Prng } from '../../../src/core/base/index.ts';
+import { findCommand } from '../../../src/core/kv/index.ts';
+import { formsByName } from '../../core/fuzz/command-forms.ts';
+import { CommandGenerator, firstCommands } from '../../core/fuzz/command-generator.ts';
+import { wordKinds } from '../../core/fuzz/command-words.ts';
+import { fc } from '../../helpers/fast-check.ts';
+import type { Call } from './calls.ts';
+
+const names = [...formsByName.keys()].filter((name) => findCommand(name)?.since !== undefined);
+
+/** Calls whose replies cannot be compared. Each pattern is matched against the words of a call, joined by spaces. */
+const incomparable: readonly RegExp[] = [
+  // Each server chooses its own random numbers and cursors. The other groups ask for all elements instead.
+  /\b(spop|.randmember|hrandfield|randomkey|[hsz]?scan) |^randomkey|math\.random/i,
+  // The frozen clock of Redis is half a millisecond ahead.
+  new RegExp(`'time'|${wordKinds.sha?.usual[2]}`),
+  // Redis defines ranges of members only if all scores are equal, as they are in a group of their own.
+  /bylex|zlexcount/i,
+  // Help, statistics, and what a node refuses.
+  /\b(object|script|function|xinfo|xgroup) (help|idletime|dump|refcount|encoding)/i,
+  // Offsets and times beyond a node's limits, and indexes that overflow in Redis.
+  /\b([gs]etbit|setrange|bitfield(_ro)?|lset) .*\d{9}/is,
+  /\b(p?expire(at)?|p?setex|[ep]x(at)?) .*\d{16}/is,
+  /\bb[lrz]\w+ .*1e-?4\d\d/is,
+];
+
+function isComparable(call: Call): boolean {
+  const text = call.join(' ');
+  return !incomparable.some((pattern) => pattern.test(text));
+}
+
+export const grammarCalls = fc
+  .tuple(fc.constantFrom(...names), fc.noBias(fc.nat()))
+  .map(([name, seed]): Call => new CommandGenerator(new Prng(seed)).draw(name))
+  .filter(isComparable);
+
+export const grammarStart = firstCommands(new Prng(1)).filter(
+  ([name = '', key]) => findCommand(name)?.since !== undefined && key !== 'hll2',
+);
