@@ -157,7 +157,7 @@ test('ACL GETUSER, LIST and DRYRUN show the rules that ACL SETUSER has set', asy
       'acl list',
       /^user bob off nopass .*,user default on nopass sanitize-payload ~\* &\* \+@all,user eve on sanitize-payload #/,
     ],
-    ['acl getuser bob', /^flags,off,nopass,passwords,,/],
+    ['acl getuser bob', /^flags,off,nopass,sanitize-payload,passwords,,/],
     ['acl getuser nobody', null],
     ['acl dryrun eve get k', '+OK'],
     ['acl dryrun eve set b 1', '+OK'],
