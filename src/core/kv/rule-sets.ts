@@ -125,10 +125,16 @@ export interface RuleSet {
    */
   readonly hidesDataFromWriters: boolean;
   /**
-   * Whether WATCH notices a write that leaves a key as it was. If not, it compares a string's value and expiry time.
+   * Whether WATCH notices a write that leaves a key as it was. If not, it compares a string's value and expiry time,
+   * and SETBIT and BITFIELD store even the bits that they do not change.
    * @internal
    */
   readonly watchesEveryWrite: boolean;
+  /**
+   * Whether SCAN returns about COUNT keys, and RANDOMKEY looks at only a few. If not, both read whole hash maps.
+   * @internal
+   */
+  readonly scansByCount: boolean;
   /**
    * Whether every command that changes a part of a long string keeps it in chunks. If not, only the bit commands do.
    * @internal
@@ -180,6 +186,7 @@ export const firstRuleSet: RuleSet = {
   keepsStreamsAs72: false,
   hidesDataFromWriters: false,
   watchesEveryWrite: false,
+  scansByCount: false,
   chunksLongStrings: false,
   refusesForgottenSessions: false,
   keepsUsersAs72: false,
@@ -236,6 +243,7 @@ export const latestRuleSet: RuleSet = {
   keepsStreamsAs72: true,
   hidesDataFromWriters: true,
   watchesEveryWrite: true,
+  scansByCount: true,
   chunksLongStrings: true,
   refusesForgottenSessions: true,
   keepsUsersAs72: true,

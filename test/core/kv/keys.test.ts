@@ -84,6 +84,8 @@ test('KEYS and SCAN filter keys by pattern, and TYPE, TOUCH and UNLINK tell exis
     (integer) 1
     > unlink one four
     (integer) 1
+    > del two
+    (integer) 1
     > randomkey
     "three"
     > flushall

@@ -135,8 +135,15 @@ export const inChosenRange: Estimate = (store, args) => {
   return words.includes('bylex') ? inRangeOf.member(store, args) : inRankRange(store, args);
 };
 
-/** Estimates how many keys SCAN reads. This can exceed COUNT, because SCAN reads whole hash maps at a time. */
+/** Returns the largest value of a COUNT option, which may be repeated, or 0. */
+export function largestCount(args: Args): number {
+  const countAt = (at: number) => (/^count$/i.test(args[at - 1] ?? '') && Number(args[at])) || 0;
+  return args.reduce((max, _, at) => Math.max(max, countAt(at)), 0);
+}
+
+/** Estimates how many keys SCAN reads. Before rule set 8 this can exceed COUNT, as it reads whole hash maps. */
 export const scannedKeys: Estimate = (store, args) => {
+  if (store.owner.rules.scansByCount) return Math.min(store.size, largestCount(args));
   const count = Number(args[args.findIndex((arg) => arg.toLowerCase() === 'count') + 1]) || 0;
   return Math.min(store.size, count + store.size / shardCount);
 };

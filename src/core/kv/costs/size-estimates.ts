@@ -143,9 +143,15 @@ export function repeatedOptions(at: number): Estimate {
   });
 }
 
-/** Estimates the running time of SCAN or RANDOMKEY. Both read one whole hash map after another to find a key. */
-export const searchedMaps: Estimate = ({ size, isSpread }) =>
-  isSpread ? size / shardCount + shardCount / Math.max(1, size / 16) : size / 2;
+/**
+ * Estimates the running time of SCAN or RANDOMKEY, which search one hash map after another for a key. Before rule set 8
+ * they read each map whole.
+ */
+export const searchedMaps: Estimate = ({ size, isSpread, owner }) => {
+  const emptyMaps = isSpread ? shardCount / Math.max(1, size / 16) : 0;
+  if (owner.rules.scansByCount) return emptyMaps;
+  return isSpread ? size / shardCount + emptyMaps : size / 2;
+};
 
 export const allMaps: Estimate = ({ isSpread }) => (isSpread ? shardCount / 4 : 0);
 

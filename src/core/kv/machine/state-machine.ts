@@ -286,13 +286,13 @@ export class StateMachine {
     const { keyspace } = this;
     const { rules } = keyspace;
     keyspace.rules = this.ruleSets.at(-1) ?? rules;
-    keyspace.isReading = true;
+    keyspace.rulesBeforeRead = rules;
     return rules;
   }
 
   #endReading(agreedRules: RuleSet): void {
     this.keyspace.rules = agreedRules;
-    this.keyspace.isReading = false;
+    this.keyspace.rulesBeforeRead = null;
   }
 
   /**

@@ -8,6 +8,7 @@ import { placeHash, shardCount, shardOf } from '../hashing/shards.ts';
 import { type KeyMap, KeyTable } from './key-table.ts';
 import { PackedKeys } from './packed-keys.ts';
 import { packedCharsMax } from './packed-records.ts';
+import { firstPlaced, OrderedKeys, type PlacedKey, placed, placesPerShard } from './scan-order.ts';
 import { type StoredValue, StoreSnapshot } from './store-snapshot.ts';
 
 type Shard = KeyMap<StoredValue>;
@@ -32,6 +33,8 @@ export class KeyMaps {
   #packed: readonly PackedKeys[] = [];
   /** The snapshot in progress, which must be given a key's old value before the key changes. */
   #snapshot: StoreSnapshot | null = null;
+  /** The keys of the single Map in SCAN's order. Null unless they were asked for lately, so that writes pay nothing. */
+  #ordered: OrderedKeys | null = null;
 
   constructor(keysInOneMapMax: number) {
     this.#keysInOneMapMax = keysInOneMapMax;
@@ -65,6 +68,10 @@ export class KeyMaps {
   replace(key: ByteString, stored: StoredValue | undefined): StoredValue | undefined {
     if (this.count > 1) return this.#replaceAmongMany(key, stored);
     const before = this.#replaceInMap(0, key, stored, 0);
+    if (this.#ordered && (before === undefined) !== (stored === undefined)) {
+      this.#ordered.change(key, before === undefined);
+      if (this.#ordered.changesSinceUse > this.#keysInOneMapMax) this.#ordered = null;
+    }
     if (this.#shard(0).size > this.#keysInOneMapMax) this.spread();
     return before;
   }
@@ -77,6 +84,26 @@ export class KeyMaps {
     const keys = this.#packed[number]?.keys() ?? [];
     for (const [key, stored] of this.#shards[number] ?? []) if (isWanted(stored)) keys.push(key);
     return keys;
+  }
+
+  /** Returns the first `count` keys from a place on (scan-order.ts), and any that share a place with the last. */
+  keysFrom(start: number, count: number): PlacedKey[] {
+    if (this.count === 1) {
+      this.#ordered ??= new OrderedKeys(this.keysOf(0, () => true));
+      return this.#ordered.from(start, count);
+    }
+    const found: PlacedKey[] = [];
+    let number = Math.floor(start / placesPerShard);
+    for (; number < this.count && found.length < count; number += 1) {
+      const table = this.#shard(number) as KeyTable<StoredValue>;
+      const packed = this.#packed[number] as PackedKeys;
+      if (table.size + packed.size === 0) continue;
+      const [from, left] = [Math.max(0, start - number * placesPerShard), count - found.length];
+      const keys = table.keysFrom(from, left).concat(packed.keysFrom(from, left));
+      const candidates = keys.map(placed).filter(({ place }) => place >= start);
+      for (const key of firstPlaced(candidates, left)) found.push(key);
+    }
+    return found;
   }
 
   /** Splits the single map into `shardCount` shards. */
@@ -150,6 +177,7 @@ export class KeyMaps {
   #replaceShards(shards: readonly Shard[], packed: readonly PackedKeys[]): void {
     this.#shards = shards;
     this.#packed = packed;
+    this.#ordered = null;
     this.#snapshot = null;
   }
 }

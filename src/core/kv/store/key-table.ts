@@ -6,7 +6,7 @@
 import type { ByteString } from '../../base/index.ts';
 import { Dictionary } from '../values/dictionary.ts';
 import { joinParts } from '../values/sequence.ts';
-import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.ts';
+import { firstSlotOf, noSlot, probesMax, slotCountFor, slotsFrom, usedShareMax } from './slots.ts';
 
 /** The methods common to `Map` and KeyTable. Callers pass in the key's hash (`placeHash`), which a `Map` ignores. */
 export interface KeyMap<V> extends Iterable<[ByteString, V]> {
@@ -66,6 +66,17 @@ export class KeyTable<V> implements KeyMap<V> {
     this.#filledCount -= 1;
     this.#deletedCount += 1;
     if (this.#filledCount < this.#slotCount * filledShareMin) this.#rebuild();
+  }
+
+  /** Returns the keys that `slotsFrom` finds, and all that have no slot. */
+  keysFrom(start: number, countMin: number): ByteString[] {
+    const cells = this.#cells;
+    const hashAt = (slot: number) => cells[slot * cellsPerSlot] as number | null | undefined;
+    const keys = slotsFrom(start, countMin, this.#slotCount, hashAt).map(
+      (slot) => cells[slot * cellsPerSlot + 1] as ByteString,
+    );
+    for (const part of this.#overflow?.parts() ?? []) for (const { key } of part) keys.push(key);
+    return keys;
   }
 
   /** Iterates over a copy of the entries, so the table may change during iteration. */

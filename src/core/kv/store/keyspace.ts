@@ -8,7 +8,7 @@
 
 import { assert, assertPresent, type ByteString } from '../../base/index.ts';
 import { databaseCount } from '../arguments/database-number.ts';
-import { firstRuleSet } from '../rule-sets.ts';
+import { firstRuleSet, type RuleSet } from '../rule-sets.ts';
 import { Ownership } from '../values/ownership.ts';
 import type { KeyEvents } from './key-events.ts';
 import { ObservedKeys } from './observed-keys.ts';
@@ -44,8 +44,8 @@ export class Keyspace implements DatabaseOwner {
   rules = firstRuleSet;
   /** Unix time minus the replicated clock, or null if unknown. It is set for each command and is not replicated. */
   dateAheadMs: number | null = null;
-  /** @internal True while a read runs outside the log. Not replicated. */
-  isReading = false;
+  /** @internal While a read runs outside the log, what `rules` was before. Otherwise null. Not replicated. */
+  rulesBeforeRead: RuleSet | null = null;
   /** Generates keyspace notifications. Null while they are off. Not replicated. */
   events: KeyEvents | null = null;
   /** @internal */
@@ -73,6 +73,16 @@ export class Keyspace implements DatabaseOwner {
     this.keysInOneMapMax = oneMapMax;
     this.scripts = scripts;
     this.users = users;
+  }
+
+  /** @internal */
+  get isReading(): boolean {
+    return this.rulesBeforeRead !== null;
+  }
+
+  /** @internal */
+  get agreedRules(): RuleSet {
+    return this.rulesBeforeRead ?? this.rules;
   }
 
   /** Returns a database. `number` is less than `databaseCount`. */

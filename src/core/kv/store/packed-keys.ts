@@ -27,7 +27,7 @@ import {
   writeRecord,
   writeValue,
 } from './packed-records.ts';
-import { firstSlotOf, noSlot, probesMax, slotCountFor, usedShareMax } from './slots.ts';
+import { firstSlotOf, noSlot, probesMax, slotCountFor, slotsFrom, usedShareMax } from './slots.ts';
 
 /** A hash table slot takes two array elements: the byte position of a key-value record, and the key's hash. */
 const cellsPerSlot = 2;
@@ -65,6 +65,10 @@ export class PackedKeys {
   #frozenEnd = 0;
   /** The byte positions of key-value records that were removed during a snapshot, which must still include them. */
   #removed: number[] = [];
+
+  get size(): number {
+    return this.#size;
+  }
 
   get(key: ByteString, hash: number): ByteString | undefined {
     const at = this.#find(key, hash);
@@ -133,6 +137,18 @@ export class PackedKeys {
   /** Returns the keys as they are now, in no particular order. */
   keys(): ByteString[] {
     return keysAt(this.#bytes, positionsIn(this.#cells, this.#end));
+  }
+
+  /** Returns the keys that `slotsFrom` finds. */
+  keysFrom(start: number, countMin: number): ByteString[] {
+    if (this.#size === 0) return [];
+    const cells = this.#cells;
+    const positionAt = (slot: number) => cells[slot * cellsPerSlot] as number;
+    const slots = slotsFrom(start, countMin, cells.length / cellsPerSlot, (slot) => {
+      if (positionAt(slot) === deleted) return null;
+      return positionAt(slot) === free ? undefined : cells[slot * cellsPerSlot + 1];
+    });
+    return keysAt(this.#bytes, slots.map(positionAt));
   }
 
   /** Freezes the current records for a snapshot, without copying. Later updates append new records instead. */

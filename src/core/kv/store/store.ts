@@ -18,6 +18,7 @@ import { digestOfRecords, recordOverheadBytes } from './packed-records.ts';
 import type { Draws } from './random.ts';
 import type { RecentWrites } from './recent-writes.ts';
 import { isLongString, type RopeKeys } from './rope-keys.ts';
+import type { PlacedKey } from './scan-order.ts';
 import type { ScriptCache } from './script-cache.ts';
 import { emptyContent, type StoreData } from './store-data.ts';
 import type { StoredValue, StoreSnapshot, Value } from './store-snapshot.ts';
@@ -42,6 +43,8 @@ export interface DatabaseOwner {
   readonly scripts: ScriptCache;
   readonly users: Users;
   readonly rules: RuleSet;
+  /** @internal The rule set that the log has switched to. During a read, `rules` may be a later one. */
+  readonly agreedRules: RuleSet;
   /** The replicated clock: the highest timestamp of any applied log entry, in whole ms. */
   readonly logTimeMs: number;
   /** Unix time minus `logTimeMs`, in ms. Null if the running command carries no wall-clock time. */
@@ -187,7 +190,7 @@ export class Store {
     isWatched = true,
   ): T {
     const stored = this.#find(key);
-    const before = stored === undefined ? undefined : valueIn(stored);
+    const before = stored && valueIn(stored);
     if (before !== undefined && !(before instanceof type)) return refuseType();
     const isShared = before !== undefined && this.ownership.isShared(before);
     const collection = isShared ? before.fork() : (before ?? new type());
@@ -321,8 +324,13 @@ export class Store {
     for (let number = 0; number < count; number += 1) yield* this.#keysOf(number);
   }
 
+  /** @internal Returns `count` keys in SCAN's order (scan-order.ts) from a place on, including expired ones. */
+  keysFrom(start: number, count: number): PlacedKey[] {
+    return this.content.maps.keysFrom(start, count);
+  }
+
   /**
-   * Returns a page of keys for SCAN. It reads the store's hash maps whole, from number `from`, until it has `keysMin`
+   * Returns a page of keys, as SCAN does before rule set 8. It reads the store's hash maps whole, from number `from`, until it has `keysMin`
    * keys. `next` is the next map, or null after the last. A full scan misses no key that exists throughout it: keys
    * move only once, when a store outgrows its single map, and a single map is returned in one call.
    */
@@ -338,7 +346,7 @@ export class Store {
   }
 
   /**
-   * Picks a pseudo-random key for RANDOMKEY, or returns null if there is none. The choice depends on `seed` and the set
+   * Picks a key as RANDOMKEY does before rule set 8, or returns null if there is none. The choice depends on `seed` and the set
    * of keys, but not on their internal order, which may differ between nodes.
    */
   pickKey(seed: number, inOrder = (keys: ByteString[]) => keys.sort()): ByteString | null {

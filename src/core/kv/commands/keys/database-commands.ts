@@ -21,6 +21,7 @@ import { WorkMeter } from '../../store/work-meter.ts';
 import { scanOptionsOf, scanReply } from '../scanning.ts';
 import { allKeysSteps, keyScanSteps, randomKeySteps } from '../scripts/command-steps.ts';
 import { typeOf } from './key-commands.ts';
+import { keyPage, sampleKeys } from './key-pages.ts';
 
 const read = { ...basesOf('generic').read, keys: null };
 
@@ -46,10 +47,17 @@ function runKeys(store: Store, [pattern = '']: Args): Reply {
 
 function runScan(store: Store, args: Args): Reply {
   const { cursor, count, type, matches } = scanOptionsOf(store, args, true);
-  const { keys, next } = store.scan(cursor, count);
+  const { keys, next } = keyPage(store, cursor, count);
   const isWanted = (key: ByteString) =>
     matches(key) && (type === null || typeOf(store, key) === type);
-  return scanReply(next ?? 0, inOrder(store, keys.filter(isWanted)));
+  return scanReply(next, inOrder(store, keys.filter(isWanted)));
+}
+
+function randomKey(store: Store, nowMs: number): ByteString | null {
+  if (!store.owner.rules.scansByCount) return store.pickKey(nowMs, (keys) => inOrder(store, keys));
+  const prng = store.draws.prng();
+  const keys = inOrder(store, sampleKeys(store, prng.below(2 ** 32)));
+  return keys.length === 0 ? null : prng.pick(keys);
 }
 
 function checkFlush([mode = 'sync', ...others]: Args): Reply | null {
@@ -103,7 +111,7 @@ export const databaseCommands: readonly CommandSpec[] = [
     arity: 1,
     summary: 'Picks one key of the selected database at random.',
     cost: { elements: null, sizes: [searchedMaps], scriptSteps: randomKeySteps },
-    run: (store, _args, nowMs) => bulkOrNull(store.pickKey(nowMs, (keys) => inOrder(store, keys))),
+    run: (store, _args, nowMs) => bulkOrNull(randomKey(store, nowMs)),
   },
   {
     ...read,

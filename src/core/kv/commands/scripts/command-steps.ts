@@ -7,6 +7,7 @@ import type { ByteString } from '../../../base/index.ts';
 import type { Args } from '../../arguments/arguments.ts';
 import type { CommandSpec } from '../../command-spec/command.ts';
 import type { CommandCost, ScriptTrait } from '../../command-spec/command-cost.ts';
+import { largestCount } from '../../costs/element-estimates.ts';
 import { estimatedElements, sizeVisits } from '../../costs/estimated-visits.ts';
 import type { Store } from '../../store/store.ts';
 import { ruleCountsOf } from '../../store/user.ts';
@@ -19,6 +20,8 @@ const callSteps = 40;
 const argumentSteps = 6;
 const visitSteps = 2;
 const rankingSteps = 20;
+/** Finding one key in SCAN's order. */
+const placingSteps = 40;
 
 /** The default COUNT of SCAN. */
 const scannedDefault = 10;
@@ -165,6 +168,7 @@ export function allKeysSteps(store: Store, [pattern]: Args): number {
 }
 
 export function randomKeySteps(store: Store): number {
+  if (store.owner.rules.scansByCount) return callSteps + placingSteps * scannedDefault;
   return callSteps + rankingSteps * keysInMap(store);
 }
 
@@ -189,7 +193,12 @@ export function elementScanSteps(store: Store, args: Args): number {
 
 export function keyScanSteps(store: Store, args: Args): number {
   const { size } = store;
-  const visited = Math.min(size, scannedCount(args) + keysInMap(store));
+  const { scansByCount } = store.owner.rules;
+  const count = scansByCount
+    ? Math.max(scannedDefault, largestCount(args))
+    : scannedCount(args) + keysInMap(store);
+  const visited = Math.min(size, count);
+  const keySteps = scansByCount ? placingSteps : visitSteps;
   const pattern = patternSteps(store, optionOf(args, 'match'));
-  return callSteps + (visitSteps * visited + Math.ceil((pattern * visited) / Math.max(1, size)));
+  return callSteps + (keySteps * visited + Math.ceil((pattern * visited) / Math.max(1, size)));
 }
