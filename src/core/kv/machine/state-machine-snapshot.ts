@@ -87,9 +87,10 @@ export const snapshotFormatVersionWithRuleSet = 10;
 export const snapshotFormatVersionWithOwners = 12;
 
 /**
- * The snapshot format from rule set 8 on. - Each user has the flag `skipsSanitizing`. - The function libraries are
- * followed by the count of writes, and the hashes of the latest (recent-writes.ts). A stream has its nodes, and two
- * times for each consumer (saved-stream.ts).
+ * The snapshot format from rule set 8 on.
+ * - Each user has the flag `skipsSanitizing`.
+ * - The function libraries are followed by the count of writes, and the hashes of the latest (recent-writes.ts).
+ * - A stream has its nodes, and two times for each consumer (saved-stream.ts).
  */
 export const latestSnapshotFormatVersion = 13;
 
