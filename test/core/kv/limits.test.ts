@@ -24,14 +24,6 @@ const script = (body: string, ...args: Words) => ['eval', body, '0', ...args];
 const setOf = (size: number) => ['sadd', 's', ...Array.from({ length: size }, (_, at) => `${at}`)];
 
 const limits: Readonly<Record<string, Limit>> = {
-  'the gap that SETRANGE fills': {
-    max: 2 ** 20,
-    commands: (size) => [
-      ['set', 'k', 'ab'],
-      ['setrange', 'k', `${size + 2}`, 'x'],
-    ],
-    error: /offset is out of range/,
-  },
   'a bit offset': {
     max: 2 ** 29 - 1,
     commands: (size) => [['getbit', 'k', `${size}`]],

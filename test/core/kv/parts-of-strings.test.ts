@@ -142,7 +142,7 @@ test('SETRANGE overwrites, and pads with zeros', () => {
     > setrange a 999999999 x
     (error) ERR string exceeds maximum allowed size (proto-max-bulk-len)
     > setrange a 2000000 x
-    (error) ERR offset is out of range
+    (integer) 2000001
   `);
   const machine = newMachine();
   assert.equal(show(run(machine, ['setrange', 'k', '2', 'x'])), '(integer) 3');

@@ -246,7 +246,7 @@ test('a Lua script can run SETBIT or BITCOUNT on a 16 MiB bitmap without exceedi
 
 test('the estimated CPU cost of an aborted Lua script includes rolling back its writes', () => {
   const machine = machineWith([['mset', ...numbers(4096).flatMap((key) => [key, ''])]]);
-  const ended = "redis.call('set', 'one more', '') redis.call('setrange', 'a', 2^21, 'x')";
+  const ended = "redis.call('set', 'one more', '') redis.call('setrange', 'a', 2^27, 'x')";
   assert.ok(stepsOf(machine, ['eval', ended, '0']) > 100_000);
   assert.equal(machine.store.isSpread, false);
 });

@@ -345,7 +345,6 @@ test('each kind of consumer group change is rolled back when its script is abort
 
 test('a Lua script is aborted despite pcall when it exceeds a resource limit that Redis does not have', () => {
   const ours = [
-    "redis.pcall('setrange', 'a', 2^21, 'x')",
     "redis.pcall('setrange', 'a', 2^27, 'x')",
     "redis.pcall('setbit', 'a', 2^30, 1)",
     "redis.pcall('srandmember', 'absent', -2^20 - 1)",

@@ -27,17 +27,26 @@ test('copying a large value counts as slow enough for a node to warn its peers o
   assert.ok(longCopyUs(longCopyBytesMin) > defaultReplicaOptions.estimatedUsMax);
 });
 
-test('after APPEND to a large string, the first GETRANGE or GETBIT warns peers of a delay, and the second does not', () => {
+test('after SET of a large string, the first GETRANGE or GETBIT warns peers of a delay, and the second does not', () => {
   const node = oneReplica(options);
-  assert.equal(announcementsFor(node, `set a ${value}`), 1);
   for (const line of ['getrange a 1 2', 'getbit a 1', 'transaction_ro 0 4 getrange a 1 2']) {
-    for (const quick of ['append a y', 'strlen a', 'get a', 'rename a b', 'rename b a'])
+    assert.equal(announcementsFor(node, `set a ${value}`), 1);
+    for (const quick of ['strlen a', 'get a', 'rename a b', 'rename b a'])
       assert.equal(announcementsFor(node, quick), 0, quick);
     assert.equal(announcementsFor(node, line), 1, line);
     assert.equal(announcementsFor(node, line), 0, line);
   }
-  assert.equal(announcementsFor(node, 'setrange a 1 z'), 0);
-  assert.equal(announcementsFor(node, 'setrange a 1 z'), 1);
+});
+
+test('only the first change to a part of a large string warns peers of a delay', () => {
+  const node = oneReplica(options);
+  const changes = ['append a y', 'setrange a 1 z', 'setbit a 0 1'];
+  for (const first of changes) {
+    announcementsFor(node, `set a ${value}`);
+    assert.equal(announcementsFor(node, first), 1, first);
+    for (const quick of [...changes, 'getrange a 1 2', 'bitcount a 1 2', 'bitpos a 1'])
+      assert.equal(announcementsFor(node, quick), 0, quick);
+  }
 });
 
 test('a node running a 30,000-key MSET warns its peers exactly once that it will be busy', () => {

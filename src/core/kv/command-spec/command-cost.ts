@@ -45,6 +45,8 @@ export type ScriptTrait =
   | 'quick'
   /** The command touches only a few chunks of a long bitmap, so its cost does not depend on the bitmap's length. */
   | 'chunked'
+  /** The command touches only a range of a string, which its `sizes` cover if the rule set has `chunksLongStrings`. */
+  | 'ranged'
   /** The command searches or builds a collection, so each element costs far more than just reading it. */
   | 'thorough'
   /** The command only looks up or deletes keys, so a script is spared the extra CPU charge for modifying a value. */

@@ -3,20 +3,19 @@
  * used as `cost.sizes` and `cost.namesakes`, and are measured in visits of about a microsecond each.
  */
 
-import type { ByteString } from '../../base/index.ts';
 import type { Args } from '../arguments/arguments.ts';
 import type { Estimate } from '../command-spec/command-cost.ts';
 import { shardCount } from '../hashing/shards.ts';
 import type { RuleSet } from '../rule-sets.ts';
 import type { Value } from '../store/store-snapshot.ts';
-import { textLengthOf, wholeBytesMax } from '../values/chunked-string.ts';
+import { textLengthOf } from '../values/chunked-string.ts';
 import { Hash } from '../values/hash.ts';
 import { Stream } from '../values/stream.ts';
 
 /** How many bytes a command can scan, copy or concatenate, respectively, in about a microsecond. */
 export const scannedBytes = 256;
-const copiedBytes = 1024;
-const joinedBytes = 4096;
+export const copiedBytes = 1024;
+export const joinedBytes = 4096;
 /** Searching a tree for a member takes about one more microsecond for every this many bytes in the member. */
 const comparedBytes = 32;
 /** Collection elements add to a command's estimated running time if their average memory use exceeds this. */
@@ -88,30 +87,6 @@ function forked(value: Value): number {
  */
 export const copiedKey: Estimate = (store, args) =>
   Math.min(ofKey(0, bytesIn)(store, args) / copiedBytes, store.owner.rules.visitsMax / 2);
-
-/**
- * Estimates the running time of SETBIT or BITFIELD. A long bitmap is stored in chunks, so this covers splitting a plain
- * string into chunks, zero-padding it up to the highest offset, and rewriting one chunk per field.
- */
-export const bitsWritten: Estimate = (store, args) => {
-  const value = store.value(args[0] ?? '');
-  const offsets = args.filter((_, at) => at === 1 || /^[iu]\d\d?$/.test(args[at - 1] ?? ''));
-  const end = offsets.reduce((max, text) => Math.max(max, byteOfOffset(text)), textLengthOf(value));
-  if (end <= wholeBytesMax) return (offsets.length - 1) * (1 + end / joinedBytes);
-  const cut = typeof value === 'string' ? value.length / scannedBytes : 0;
-  return cut + (end - textLengthOf(value)) / copiedBytes + 4 * offsets.length;
-};
-
-/** Converts a SETBIT or BITFIELD offset to bytes, or to 0 if invalid. A field index `#n` counts as 8n bytes. */
-function byteOfOffset(text: ByteString): number {
-  if (!/^#?\d{1,9}$/.test(text)) return 0;
-  return Math.min(2 ** 26, text.startsWith('#') ? 8 * Number(text.slice(1)) : Number(text) / 8);
-}
-
-/** The cost of BITOP, which pads each source to the length of the longest. */
-export const bitsCombined: Estimate = (store, [, , ...keys]) =>
-  (keys.length * keys.reduce((max, key) => Math.max(max, textLengthOf(store.value(key))), 0)) /
-  scannedBytes;
 
 /** More zeros than an exponent can add to a valid number. */
 const zerosMax = 9999;

@@ -8,6 +8,7 @@ import {
   valueBytesMax,
 } from '../../base/index.ts';
 import { detachedSlice } from './detached-slice.ts';
+import { withSharedZeros } from './shared-zeros.ts';
 
 /**
  * The longest string in a snapshot. It exceeds the size limit of a value, because a snapshot stores each client
@@ -30,6 +31,8 @@ export function checkSnapshot(condition: unknown, what: string): asserts conditi
 
 /** Reads length-prefixed byte strings from slices that may be cut anywhere. */
 export class SnapshotFields {
+  /** Whether a field was mostly zeros, and has become a rope that takes no memory for them. */
+  hasSharedZeros = false;
   /** The bytes received so far of a field that continues in the next slice of the snapshot. */
   #field: ByteString = '';
   #missingBytes = 0;
@@ -52,8 +55,10 @@ export class SnapshotFields {
       const piece = detachedSlice(data, at, Math.min(data.length, at + this.#missingBytes));
       at += piece.length;
       this.#missingBytes -= piece.length;
+      const shared = withSharedZeros(piece);
+      if (shared !== null) this.hasSharedZeros = true;
       // Joining with `+` lets V8 put off the copying.
-      this.#field += piece;
+      this.#field += shared ?? piece;
       if (this.#missingBytes > 0) continue;
       yield this.#field;
       this.#field = '';

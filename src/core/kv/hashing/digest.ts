@@ -18,6 +18,7 @@ import {
 } from '../../base/index.ts';
 
 const wordBytes = 4;
+const multiplier = 0x9e3779b1 | 0;
 /** To keep writes fast, strings longer than this are hashed only by their length and their first and last 4 bytes. */
 const wholeBytesMax = 16;
 /** Strings longer than this are hashed by length alone, because reading one after an APPEND makes V8 copy it all. */
@@ -50,17 +51,65 @@ const pieceBytes = 4096;
 const copy = newByteArray(pieceBytes + wordBytes);
 const words = new DataView(copy.buffer, copy.byteOffset, copy.length);
 
-/** Hashes every byte of a string. Copying it to a buffer first is several times faster for long strings. */
+/** Hashes every byte of a string. */
 export function digestOfAll(text: ByteString): number {
-  let digest = text.length;
+  return digestOfSum(sumOfWords(text), text.length);
+}
+
+/**
+ * The part of `digestOfAll` that depends on the bytes: a polynomial whose coefficients are the string's words. Copying
+ * them to a buffer first is several times faster for long strings.
+ */
+export function sumOfWords(text: ByteString): number {
+  let sum = 0;
   for (let from = 0; from < text.length; from += pieceBytes) {
     const piece = text.slice(from, from + pieceBytes);
     copyInto(copy, 0, piece);
     words.setInt32(piece.length, 0);
-    for (let at = 0; at < piece.length; at += wordBytes)
-      digest = add(digest, words.getInt32(at, true));
+    for (let at = 0; at < piece.length; at += wordBytes) sum = add(sum, words.getInt32(at, true));
   }
-  return finish(digest);
+  return sum;
+}
+
+/** Turns `sum`, the `sumOfWords` of `before`, into that of `after`, which is no shorter and differs only in [from, to). */
+export function changedSum(
+  sum: number,
+  before: ByteString,
+  after: ByteString,
+  from: number,
+  to: number,
+): number {
+  let difference = 0;
+  let at = from - (from % wordBytes);
+  for (; at < to; at += wordBytes)
+    difference = add(difference, paddedWordAt(after, at) - paddedWordAt(before, at));
+  const count = wordCount(after.length);
+  const kept = shifted(sum, count - wordCount(before.length));
+  return (kept + shifted(difference, count - wordCount(at))) | 0;
+}
+
+/** Completes `digestOfAll` for a string of `length` bytes. */
+export function digestOfSum(sum: number, length: number): number {
+  return finish((shifted(length, wordCount(length)) + sum) | 0);
+}
+
+function wordCount(bytes: number): number {
+  return Math.ceil(bytes / wordBytes);
+}
+
+/** Returns what `count` more words of zeros make of a sum. */
+function shifted(sum: number, count: number): number {
+  let product = sum;
+  for (let rest = count, power = multiplier; rest > 0; rest >>= 1, power = Math.imul(power, power))
+    if (rest & 1) product = Math.imul(product, power);
+  return product;
+}
+
+function paddedWordAt(text: ByteString, at: number): number {
+  let word = 0;
+  for (let each = Math.min(at + wordBytes, text.length) - 1; each >= at; each -= 1)
+    word = (word << 8) | text.charCodeAt(each);
+  return word;
 }
 
 function wordAt(text: ByteString, at: number): number {
@@ -69,7 +118,7 @@ function wordAt(text: ByteString, at: number): number {
 }
 
 function add(digest: number, word: number): number {
-  return (Math.imul(digest, 0x9e3779b1) + word) | 0;
+  return (Math.imul(digest, multiplier) + word) | 0;
 }
 
 /** Mixes the bits, so that digests do not cancel out in a sum. Distinct inputs give distinct outputs. */

@@ -80,6 +80,7 @@ export class StateMachineRestorer {
   finish(): StateMachine {
     checkSnapshot(this.#machine !== null, 'it ends too early');
     checkSnapshot(this.#fields.isBetweenFields, 'bytes follow its end');
+    this.#machine.keyspace.ropeKeys.hasSharedZeros = this.#fields.hasSharedZeros;
     return this.#machine;
   }
 }

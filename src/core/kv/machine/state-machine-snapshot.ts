@@ -126,7 +126,8 @@ export class StateMachineSnapshot {
     const [first, ...others] = keyspace.beginSnapshot();
     const { keys } = assertPresent(first, 'a snapshot lacks database 0');
     const header = headerOf(keyspace, parts, keys, others);
-    this.#items = snapshotItems(header, [...sessions.values()], keys, others);
+    const keepsRopes = keyspace.ropeKeys.hasSharedZeros;
+    this.#items = snapshotItems(header, [...sessions.values()], keys, others, keepsRopes);
     this.#advance();
   }
 
@@ -257,6 +258,7 @@ function* snapshotItems(
   sessions: readonly Session[],
   keys: StoreSnapshot,
   others: readonly DatabaseSnapshot[],
+  keepsRopes: boolean,
 ): Generator<SnapshotItem, undefined> {
   for (const section of sections) yield* section;
   yield [encodeDigits(sessions.length)];
@@ -268,6 +270,7 @@ function* snapshotItems(
   const form = {
     hasTypes: version >= snapshotFormatVersionWithTypes,
     mayAbbreviate: version >= snapshotFormatVersionWithRuleSet,
+    keepsRopes,
   };
   yield* databaseItems(keys, form);
   if (version < snapshotFormatVersionWithDatabases) return;

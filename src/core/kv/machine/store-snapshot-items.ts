@@ -17,6 +17,8 @@ export interface ValueForm {
   readonly hasTypes: boolean;
   /** Whether the all-zero chunks of a bitmap may be written as empty strings. */
   readonly mayAbbreviate: boolean;
+  /** Whether a string that is a rope must stay one, because it would take too much memory when flat. */
+  readonly keepsRopes: boolean;
 }
 
 /** A key and value larger than this are written to a snapshot alone, so that batches (key-groups.ts) stay small. */
@@ -68,13 +70,15 @@ function isGrouped(entry: KeyValue): entry is KeyValue & { readonly value: ByteS
  */
 function* keyItem(
   { key, deadlineMs, value }: KeyValue,
-  { hasTypes, mayAbbreviate }: ValueForm,
+  { hasTypes, mayAbbreviate, keepsRopes }: ValueForm,
 ): Generator<SnapshotItem> {
   const deadline = encodeBytes(deadlineMs === null ? '' : `${deadlineMs}`);
   const type = typeof value === 'string' ? '' : value.type;
   yield [encodeNumber(key.length), key, deadline, hasTypes ? encodeBytes(type) : ''];
-  if (typeof value === 'string') yield [encodeNumber(value.length), value];
-  else yield* collectionItems(value, mayAbbreviate);
+  if (typeof value !== 'string') yield* collectionItems(value, mayAbbreviate);
+  // Reading the concatenation flattens only this new rope, which is garbage afterwards.
+  else if (keepsRopes) yield [encodeNumber(value.length) + value];
+  else yield textItem(value);
 }
 
 /**

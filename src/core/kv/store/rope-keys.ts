@@ -13,6 +13,11 @@ const keysMax = 1024;
 const keyBytesMax = 4096;
 
 export class RopeKeys {
+  /**
+   * Whether a plain string may be a rope of shared zeros, which takes far less memory than it would when flat. Before
+   * `chunksLongStrings`, APPEND made those of sparse bitmaps, even more of them than the heap can hold flat.
+   */
+  hasSharedZeros = false;
   readonly #keys = new Set<ByteString>();
   readonly #valuesOf: (key: ByteString) => readonly (Value | undefined)[];
 

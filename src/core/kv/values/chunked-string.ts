@@ -1,27 +1,47 @@
 /**
- * A long string stored in chunks, for the bitmap commands. Changing a bit copies one chunk instead of the whole string.
- * All other commands read it as an ordinary string through `textOf`.
+ * A long string stored in chunks, so that changing a part of it copies one chunk instead of the whole string. A string
+ * that is only set and read as a whole stays a plain string. The functions at the end read either form.
  */
 
 import type { ByteString } from '../../base/index.ts';
 import { copiedSlice } from '../encoding/detached-slice.ts';
-import { combine, digestOfAll } from '../hashing/digest.ts';
+import { zeroBlock } from '../encoding/shared-zeros.ts';
+import { changedSum, combine, digestOfSum, sumOfWords } from '../hashing/digest.ts';
 import { Collection } from './collection.ts';
 import { Sequence } from './sequence.ts';
 
-const chunkBytes = 4096;
+/** A string longer than this is converted to a ChunkedString when a command changes a part of it. */
+export const wholeBytesMax = 16 * 1024;
+
+export const chunkBytes = zeroBlock.length;
 /** The estimated memory overhead per chunk. */
 const chunkOverheadBytes = 32;
-/** All all-zero chunks share this string, so that setting a bit at a high offset takes little memory. */
-const zeros = '\0'.repeat(chunkBytes);
+/** After a longer write, hashing the whole chunk is faster than hashing the difference. */
+const rehashedBytesMax = 256;
+
+interface Chunk {
+  readonly text: ByteString;
+  /** The `sumOfWords` of the text. With it, a write need not hash the bytes that it leaves alone. */
+  readonly sum: number;
+}
+
+/** All all-zero chunks are this one, so that a write at a high offset takes little memory. */
+const zeroChunk: Chunk = { text: zeroBlock, sum: 0 };
+const noChunk: Chunk = { text: '', sum: 0 };
 
 export class ChunkedString extends Collection {
   readonly type = 'string';
   readonly encoding = 'raw';
-  #chunks = new Sequence<ByteString>();
+  #chunks = new Sequence<Chunk>();
   #size = 0;
   /** Caches the concatenation of all chunks but the first, until the next write. */
   #rest: ByteString | null = null;
+
+  static of(pieces: Iterable<ByteString>): ChunkedString {
+    const chunked = new ChunkedString();
+    for (const piece of pieces) chunked.write(chunked.size, piece);
+    return chunked;
+  }
 
   get size(): number {
     return this.#size;
@@ -32,35 +52,27 @@ export class ChunkedString extends Collection {
    * accounted for as far less memory than the flat copy would take.
    */
   get text(): ByteString {
-    this.#rest ??= concatenate(this.#chunks.slice(1));
-    return (this.#chunks.at(0) ?? '') + this.#rest;
+    // Unlike `join`, `+` copies no bytes.
+    this.#rest ??= this.#chunks.slice(1).reduce((rest, { text }) => rest + text, '');
+    return this.chunkText(0) + this.#rest;
   }
 
-  /** Returns `count` bytes starting at `position`, or fewer if the string ends first. */
-  read(position: number, count: number): ByteString {
-    const first = Math.floor(position / chunkBytes);
-    const end = position + count;
-    const chunks = this.#chunks.slice(first, Math.ceil(end / chunkBytes));
-    return concatenate(
-      chunks.map((chunk, at) => {
-        const start = (first + at) * chunkBytes;
-        return chunk.slice(Math.max(0, position - start), end - start);
-      }),
-    );
+  chunkText(number: number): ByteString {
+    return (this.#chunks.at(number) ?? noChunk).text;
   }
 
   /** Writes bytes at a position, padding the string with zeros if it is too short. */
   write(position: number, bytes: ByteString): void {
-    this.#grow(position + bytes.length);
+    this.#grow(position);
     this.#rest = null;
+    // Even a write of no bytes counts for WATCH and keyspace events.
+    if (bytes === '') this.changed(0, 0);
     for (let written = 0; written < bytes.length;) {
       const number = Math.floor((position + written) / chunkBytes);
       const at = position + written - number * chunkBytes;
-      // Copy instead of slicing. A V8 slice would keep all of `bytes` alive, including all-zero chunks, which do not
-      // count toward the memory limit.
-      const part = copiedSlice(bytes, written, Math.min(bytes.length, written + chunkBytes - at));
-      const before = this.#chunks.at(number) ?? '';
-      this.#replace(number, before, before.slice(0, at) + part + before.slice(at + part.length));
+      const part = bytes.slice(written, written + chunkBytes - at);
+      const before = this.#chunks.at(number) ?? noChunk;
+      this.#replace(number, before, overwritten(before, at, part));
       written += part.length;
     }
   }
@@ -71,7 +83,7 @@ export class ChunkedString extends Collection {
    */
   *save(mayAbbreviate = false): Generator<readonly ByteString[], undefined> {
     for (const part of this.#chunks.parts())
-      yield mayAbbreviate ? part.map((chunk) => (chunk === zeros ? '' : chunk)) : part;
+      yield part.map((chunk) => (mayAbbreviate && chunk === zeroChunk ? '' : chunk.text));
   }
 
   load(chunks: readonly ByteString[]): boolean {
@@ -95,33 +107,55 @@ export class ChunkedString extends Collection {
     while (this.#size < size) {
       const number = Math.floor(this.#size / chunkBytes);
       const length = Math.min(chunkBytes, size - number * chunkBytes);
-      const before = this.#chunks.at(number) ?? '';
-      this.#replace(number, before, before + zeros.slice(before.length, length));
-      this.#size = number * chunkBytes + length;
+      const before = this.#size % chunkBytes === 0 ? noChunk : (this.#chunks.at(number) as Chunk);
+      const { text } = before;
+      const padding = zeroBlock.slice(text.length, length);
+      this.#replace(number, before, overwritten(before, text.length, padding));
     }
   }
 
-  #replace(number: number, before: ByteString, chunk: ByteString): void {
-    const stored = chunk === zeros ? zeros : chunk;
-    this.changed(bytesOf(stored), digestOfChunk(number, stored));
-    if (before !== '') this.changed(-bytesOf(before), -digestOfChunk(number, before));
-    if (before === '') this.#chunks.insert(number, stored);
-    else this.#chunks.replace(number, stored);
+  #replace(number: number, before: Chunk, chunk: Chunk): void {
+    this.changed(bytesOf(chunk), digestOfChunk(number, chunk));
+    this.#size += chunk.text.length - before.text.length;
+    if (before === noChunk) {
+      this.#chunks.insert(number, chunk);
+    } else {
+      this.changed(-bytesOf(before), -digestOfChunk(number, before));
+      this.#chunks.replace(number, chunk);
+    }
   }
 }
 
-/** Concatenates with `+`, which builds a rope and, unlike `join`, copies no bytes. */
-function concatenate(chunks: readonly ByteString[]): ByteString {
-  return chunks.reduce((text, chunk) => text + chunk, '');
+/** Returns a chunk with `part` written at `at`, which is not past its end. */
+function overwritten(before: Chunk, at: number, part: ByteString): Chunk {
+  if (part === zeroBlock) return zeroChunk;
+  const end = at + part.length;
+  const text = spliced(before.text, at, part);
+  const sum =
+    part.length > rehashedBytesMax
+      ? sumOfWords(text)
+      : changedSum(before.sum, before.text, text, at, end);
+  return sum === 0 && text === zeroBlock ? zeroChunk : { text, sum };
 }
 
-function bytesOf(chunk: ByteString): number {
-  return chunkOverheadBytes + (chunk === zeros ? 0 : chunk.length);
+/**
+ * Returns a copy of `text` with `part` written at `at`, which is not past its end. A rope or a slice would keep alive
+ * the strings that it is made of, which do not count toward the memory limit.
+ */
+export function spliced(text: ByteString, at: number, part: ByteString): ByteString {
+  if (at === 0 && part.length >= text.length) return copiedSlice(part, 0, part.length);
+  return [text.slice(0, at), part, text.slice(at + part.length)].join('');
 }
 
-function digestOfChunk(number: number, chunk: ByteString): number {
-  return chunk === zeros ? 0 : combine(number, digestOfAll(chunk));
+function bytesOf(chunk: Chunk): number {
+  return chunkOverheadBytes + (chunk === zeroChunk ? 0 : chunk.text.length);
 }
+
+function digestOfChunk(number: number, chunk: Chunk): number {
+  return chunk === zeroChunk ? 0 : combine(number, digestOfSum(chunk.sum, chunk.text.length));
+}
+
+export type StringValue = ByteString | ChunkedString;
 
 export function textOf(value: ByteString | Collection | undefined): ByteString | undefined {
   if (value instanceof ChunkedString) return value.text;
@@ -134,5 +168,25 @@ export function textLengthOf(value: ByteString | Collection | undefined): number
   return typeof value === 'string' ? value.length : 0;
 }
 
-/** A string longer than this is converted to a ChunkedString when a bitmap command writes to it. */
-export const wholeBytesMax = 16 * 1024;
+/** Returns the bytes in [from, to) without copying them, but stops at the end of a chunk or of the string. */
+export function pieceOf(value: StringValue, from: number, to: number): ByteString {
+  const number = Math.floor(from / chunkBytes);
+  const start = number * chunkBytes;
+  return typeof value === 'string'
+    ? value.slice(from, Math.min(to, start + chunkBytes))
+    : value.chunkText(number).slice(from - start, to - start);
+}
+
+/** Returns the bytes in [from, to) that exist. The result keeps no other bytes alive, because it may be stored. */
+export function sliceOfText(value: StringValue, from: number, to: number): ByteString {
+  const length = textLengthOf(value);
+  const end = Math.min(to, length);
+  if (from === 0 && end === length) return textOf(value) as ByteString;
+  if (typeof value === 'string') return from < end ? copiedSlice(value, from, end) : '';
+  let text = '';
+  while (from + text.length < end) {
+    const piece = pieceOf(value, from + text.length, end);
+    text += piece.length < chunkBytes ? copiedSlice(piece, 0, piece.length) : piece;
+  }
+  return text;
+}

@@ -4,7 +4,7 @@
  *
  * The copy may happen when the last piece of a request has arrived, before the value goes into a reply or a snapshot,
  * and before the first command that reads the bytes of the stored value. It would be simpler to flatten every string
- * when it is stored, but then each APPEND would copy the whole string.
+ * when it is stored, but then SET would copy a long value on every node, whether or not anything reads it.
  */
 
 import type { ByteString } from '../../base/index.ts';

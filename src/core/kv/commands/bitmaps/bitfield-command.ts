@@ -9,11 +9,12 @@ import {
 } from '../../../base/index.ts';
 import { type Args, checkBy, integerOf } from '../../arguments/arguments.ts';
 import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
-import { bitsWritten } from '../../costs/size-estimates.ts';
+import { bitsWritten } from '../../costs/string-estimates.ts';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
 import type { Store } from '../../store/store.ts';
-import { offsetOf } from './bit-commands.ts';
-import { isPastEnd, readBitmapBytes, writeBytes } from './bytes.ts';
+import type { StringValue } from '../../values/chunked-string.ts';
+import { readBytes, stringAt } from '../strings/byte-ranges.ts';
+import { offsetOf, writeBits } from './bit-commands.ts';
 
 type Overflow = 'wrap' | 'sat' | 'fail';
 
@@ -76,29 +77,32 @@ function fieldOf(type = '', offset = ''): Field {
 }
 
 /** Returns the bytes that contain a field as one number (`bits`), and the field's `shift` within that number. */
-function around(store: Store, key: ByteString, { width, offset }: Field) {
+function around(text: StringValue, { width, offset }: Field) {
   const position = offset >> 3;
   const size = ((offset + width - 1) >> 3) - position + 1;
+  const bytes = readBytes(text, position, size);
   let bits = 0n;
-  for (const char of readBitmapBytes(store, key, position, size))
-    bits = (bits << 8n) | BigInt(char.charCodeAt(0));
+  for (let at = 0; at < size; at += 1) bits = (bits << 8n) | BigInt(bytes.charCodeAt(at));
   return { position, size, bits, shift: BigInt(8 * (position + size) - offset - width) };
 }
 
-function readField(store: Store, key: ByteString, field: Field): bigint {
-  const { bits, shift } = around(store, key, field);
-  const value = BigInt.asUintN(field.width, bits >> shift);
-  return field.isSigned ? BigInt.asIntN(field.width, value) : value;
+type Surroundings = ReturnType<typeof around>;
+
+function readField({ bits, shift }: Surroundings, { isSigned, width }: Field): bigint {
+  return isSigned ? BigInt.asIntN(width, bits >> shift) : BigInt.asUintN(width, bits >> shift);
 }
 
-function writeField(store: Store, key: ByteString, field: Field, value: bigint): void {
-  const { position, size, bits, shift } = around(store, key, field);
-  const mask = ((1n << BigInt(field.width)) - 1n) << shift;
-  const changed = (bits & ~mask) | (BigInt.asUintN(field.width, value) << shift);
-  const bytes = Array.from({ length: size }, (_, at) =>
-    Number((changed >> BigInt(8 * (size - 1 - at))) & 0xffn),
-  );
-  writeBytes(store, key, position, String.fromCharCode(...bytes));
+/** Returns the bytes around a field, with `value` in the field. */
+function withField(
+  { size, bits, shift }: Surroundings,
+  { width }: Field,
+  value: bigint,
+): ByteString {
+  let rest = bits ^ (BigInt.asUintN(width, value ^ (bits >> shift)) << shift);
+  let bytes = '';
+  for (; bytes.length < size; rest >>= 8n)
+    bytes = String.fromCharCode(Number(rest & 0xffn)) + bytes;
+  return bytes;
 }
 
 function fit(value: bigint, { isSigned, width }: Field, overflow: Overflow): bigint | null {
@@ -122,21 +126,22 @@ function runStep(
   key: ByteString,
   { kind, field, operand, overflow }: Step,
 ): StepResult {
-  const before = readField(store, key, field);
+  const text = stringAt(store, key) ?? '';
+  const surroundings = around(text, field);
+  const before = readField(surroundings, field);
   if (kind === 'get') return { reply: integerReply(before), before, after: null };
   // As in Redis, a negative value for an unsigned field is reinterpreted as an unsigned 64-bit integer.
   const given = field.isSigned ? operand : BigInt.asUintN(64, operand);
   const after = fit(kind === 'set' ? given : before + operand, field, overflow);
   if (after === null) return { reply: nullReply, before, after };
-  if (after !== before || !store.owner.rules.watchesEveryWrite)
-    writeField(store, key, field, after);
+  writeBits(store, key, text, surroundings.position, withField(surroundings, field, after));
   return { reply: integerReply(kind === 'set' ? before : after), before, after };
 }
 
 function runBitfield(store: Store, args: Args, isReadOnly: boolean): Reply {
   const steps = readSteps(args, isReadOnly);
   const [key = ''] = args;
-  readBitmapBytes(store, key, 0, 0);
+  const text = stringAt(store, key) ?? '';
   const ends = steps
     .filter(({ kind }) => kind !== 'get')
     .map(({ field: { offset, width } }) => offset + width);
@@ -144,9 +149,7 @@ function runBitfield(store: Store, args: Args, isReadOnly: boolean): Reply {
   // As in Redis, the string grows even when no field changes.
   if (ends.length > 0) {
     const last = (ends.reduce((max, end) => Math.max(max, end)) - 1) >> 3;
-    hasGrown = isPastEnd(store, key, last);
-    if (hasGrown || !store.owner.rules.watchesEveryWrite)
-      writeBytes(store, key, last, readBitmapBytes(store, key, last, 1));
+    hasGrown = writeBits(store, key, text, last, readBytes(text, last, 1));
   }
   const results = steps.map((step) => runStep(store, key, step));
   if (results.some(({ before, after }) => after !== null && (hasGrown || after !== before)))
@@ -171,7 +174,7 @@ export const bitfieldCommands: readonly CommandSpec[] = [
       elements: null,
       sizes: [bitsWritten],
       multiplies: true,
-      inScripts: ['chunked', 'slow'],
+      inScripts: ['chunked', 'ranged', 'slow'],
     },
     check: checkBy((args) => readSteps(args, false)),
     run: (store, args) => runBitfield(store, args, false),
@@ -183,7 +186,7 @@ export const bitfieldCommands: readonly CommandSpec[] = [
     since: '6.0.0',
     summary: 'Reads integers that are packed into a string: BITFIELD with GET only.',
     categories: ['fast'],
-    cost: { elements: null, inScripts: ['chunked', 'slow'] },
+    cost: { elements: null, inScripts: ['chunked', 'ranged', 'slow'] },
     run: (store, args) => runBitfield(store, args, true),
   },
 ];

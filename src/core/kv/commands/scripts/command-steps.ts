@@ -57,6 +57,7 @@ export function scriptCostOf(cost: CommandCost) {
 const noTraits: Readonly<Record<ScriptTrait, false>> = {
   quick: false,
   chunked: false,
+  ranged: false,
   thorough: false,
   lookUp: false,
   tree: false,
@@ -137,6 +138,7 @@ function firstKeySteps(store: Store, args: Args): number {
 
 /** Returns the charge for the values at a command's keys, taking every argument for a key. */
 function keySteps(store: Store, cost: ScriptCost, args: Args): number {
+  if (cost.has.ranged && store.owner.rules.chunksLongStrings) return 0;
   const partSteps = cost.has.thorough ? stepsPerVisit : 1;
   let steps = 0;
   for (let at = 0; at < args.length; at += 1) {

@@ -8,51 +8,80 @@ import {
   type Reply,
   valueBytesMax,
 } from '../../../base/index.ts';
-import { type Args, integerOf } from '../../arguments/arguments.ts';
+import { type Args, integerOf, numberOf } from '../../arguments/arguments.ts';
 import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
-import { copiedText, joinedText } from '../../costs/size-estimates.ts';
-import { copiedSlice } from '../../encoding/detached-slice.ts';
+import { copiedBytes, copiedText, joinedText } from '../../costs/size-estimates.ts';
+import {
+  appendedPart,
+  overwrittenPart,
+  readRange,
+  sinceChunks,
+} from '../../costs/string-estimates.ts';
 import { limitReply, redisValueBytesMax } from '../../replies/refusal.ts';
 import type { Store } from '../../store/store.ts';
-import { textLengthOf } from '../../values/chunked-string.ts';
-import { readBitmapBytes } from '../bitmaps/bytes.ts';
+import {
+  ChunkedString,
+  type StringValue,
+  sliceOfText,
+  textLengthOf,
+  textOf,
+} from '../../values/chunked-string.ts';
+import { stringAt, writeBytes } from './byte-ranges.ts';
 
 const { read, write } = basesOf('string');
 
-/**
- * How far past the end of a value SETRANGE may write. Without this limit, short commands could fill memory with zeros
- * before the memory limit takes effect.
- */
+/** How far past the end of a value SETRANGE may write, if the rule set stores the zeros in a plain string. */
 const paddingBytesMax = 1024 * 1024;
 
 const tooLong = 'ERR string exceeds maximum allowed size (proto-max-bulk-len)';
 const badOffset = 'ERR offset is out of range';
 
 function runAppend(store: Store, [key = '', tail = '']: Args): Reply {
-  const value = (store.get(key) ?? '') + tail;
-  if (value.length > valueBytesMax) return limitReply(tooLong);
-  store.set(key, value, store.deadlineMs(key));
-  return integerReply(value.length);
+  const value = stringAt(store, key) ?? '';
+  const length = textLengthOf(value);
+  if (length + tail.length > valueBytesMax) return limitReply(tooLong);
+  return writePart(store, key, value, length, tail);
+}
+
+/** Writes `part` at byte `at` of a key's string, which is `value` now, and replies with the new length. */
+function writePart(
+  store: Store,
+  key: ByteString,
+  value: StringValue,
+  at: number,
+  part: ByteString,
+): Reply {
+  const length = Math.max(textLengthOf(value), at + part.length);
+  if (store.owner.rules.chunksLongStrings) writeBytes(store, key, value, at, part);
+  else writeWhole(store, key, value, at, part);
+  return integerReply(length);
+}
+
+/** Stores the result as a plain string, even if it was a sparse bitmap. Old logs need the memory count of that. */
+function writeWhole(
+  store: Store,
+  key: ByteString,
+  value: StringValue,
+  at: number,
+  part: ByteString,
+): void {
+  const slice = (from: number, to: number) =>
+    typeof value === 'string' ? value.slice(from, to) : sliceOfText(value, from, to);
+  const length = textLengthOf(value);
+  const start = at < length ? slice(0, at) : textOf(value) + '\0'.repeat(at - length);
+  const rest = at + part.length < length ? slice(at + part.length, length) : '';
+  if (value instanceof ChunkedString) store.owner.ropeKeys.hasSharedZeros = true;
+  store.set(key, start + part + rest, store.deadlineMs(key));
 }
 
 /** Returns the bytes from `first` to `last`, both included; negative positions count from the end. */
 function runGetRange(store: Store, [key = '', first = '', last = '']: Args): Reply {
-  const [from, to] = [integerOf(first), integerOf(last)];
-  if (from < 0n && to < 0n && from > to) return bulkReply('');
-  const length = lengthAt(store, key);
-  const positionOf = (at: bigint) =>
-    Math.min(length, Math.max(0, Number(at < 0n ? at + BigInt(length) : at)));
-  const start = positionOf(from);
-  const count = Math.max(0, Math.min(length, positionOf(to) + 1) - start);
-  const part = readBitmapBytes(store, key, start, count);
-  // In V8 a substring keeps its whole parent alive, and a session or script may retain this reply, so copy it. A value
-  // stored in chunks needs no copy, because only small chunks would be kept alive.
-  const isView = count < length && typeof store.value(key) === 'string';
-  return bulkReply(isView ? copiedSlice(part, 0, count) : part);
-}
-
-function lengthAt(store: Store, key: ByteString): number {
-  return textLengthOf(store.value(key)) || (store.get(key) ?? '').length;
+  const [from, to] = [numberOf(first), numberOf(last)];
+  const isReversed = from < 0 && to < 0 && integerOf(first) > integerOf(last);
+  if (isReversed && !store.owner.rules.repliesAs72) return bulkReply('');
+  const value = stringAt(store, key) ?? '';
+  const positionOf = (at: number) => Math.max(0, at < 0 ? at + textLengthOf(value) : at);
+  return bulkReply(isReversed ? '' : sliceOfText(value, positionOf(from), positionOf(to) + 1));
 }
 
 function checkSetRange([, offset = '', part = '']: Args): Reply | null {
@@ -68,18 +97,25 @@ function runSetRange(store: Store, args: Args): Reply {
   const refusal = checkSetRange(args);
   if (refusal) return refusal;
   const [key = '', offset = '', part = ''] = args;
-  const value = store.get(key) ?? '';
-  if (part === '') return integerReply(value.length);
+  const value = stringAt(store, key) ?? '';
+  const length = textLengthOf(value);
+  if (part === '') return integerReply(length);
   const at = Number(offset);
-  const missing = at - value.length;
-  if (missing > paddingBytesMax) return limitReply(badOffset);
-  const start = missing > 0 ? value + '\0'.repeat(missing) : value.slice(0, at);
-  const changed = start + part + value.slice(at + part.length);
-  store.set(key, changed, store.deadlineMs(key));
-  return integerReply(changed.length);
+  if (at - length > paddingBytesMax && !store.owner.rules.chunksLongStrings)
+    return limitReply(badOffset);
+  return writePart(store, key, value, at, part);
 }
 
-const getRange = { ...read, arity: 4, run: runGetRange } as const;
+const getRange = {
+  ...read,
+  arity: 4,
+  cost: {
+    elements: null,
+    sizes: [sinceChunks(readRange(1, copiedBytes), joinedText)],
+    inScripts: ['ranged'],
+  },
+  run: runGetRange,
+} as const;
 
 export const stringPartCommands: readonly CommandSpec[] = [
   {
@@ -90,7 +126,7 @@ export const stringPartCommands: readonly CommandSpec[] = [
     summary: 'Adds bytes at the end of a string, and returns its new length.',
     categories: ['fast'],
     access: 'RW insert',
-    cost: { elements: null, sizes: [joinedText] },
+    cost: { elements: null, sizes: [sinceChunks(appendedPart, joinedText)], inScripts: ['ranged'] },
     run: runAppend,
   },
   {
@@ -101,8 +137,8 @@ export const stringPartCommands: readonly CommandSpec[] = [
     summary: 'Returns the size of a string in bytes, or 0 if the key is missing.',
     categories: ['fast'],
     access: 'RO',
-    cost: { elements: null, inScripts: ['chunked'] },
-    run: (store, [key = '']) => integerReply(lengthAt(store, key)),
+    cost: { elements: null, inScripts: ['chunked', 'ranged'] },
+    run: (store, [key = '']) => integerReply(textLengthOf(stringAt(store, key))),
   },
   {
     ...write,
@@ -110,7 +146,12 @@ export const stringPartCommands: readonly CommandSpec[] = [
     since: '2.2.0',
     arity: 4,
     summary: 'Writes bytes into a string at an offset, filling any gap with zeros.',
-    cost: { elements: null, sizes: [copiedText], multiplies: true },
+    cost: {
+      elements: null,
+      sizes: [sinceChunks(overwrittenPart, copiedText)],
+      multiplies: true,
+      inScripts: ['ranged'],
+    },
     check: checkSetRange,
     run: runSetRange,
   },
@@ -120,13 +161,11 @@ export const stringPartCommands: readonly CommandSpec[] = [
     since: '2.4.0',
     summary:
       'Reads a string from one byte to another, inclusive. Negative positions count from the end.',
-    cost: { elements: null, sizes: [joinedText] },
   },
   {
     ...getRange,
     name: 'substr',
     since: '1.0.0',
     summary: 'Another name for GETRANGE.',
-    cost: { elements: null, sizes: [joinedText] },
   },
 ];
