@@ -56,7 +56,7 @@ const idPartMax = '18446744073709551615';
 
 /** Dense HyperLogLogs that PFADD could not produce: all registers are 63, or all are 48. */
 export const forgedCounters = ['\u00ff\u00ff\u00ff', '0\u000c\u00c3'].map(
-  (registers) => `HYLL${'\0'.repeat(12)}${registers.repeat(4096)}`,
+  (registers) => `HYLL${'\0'.repeat(11)}\x80${registers.repeat(4096)}`,
 );
 
 const scripts = [

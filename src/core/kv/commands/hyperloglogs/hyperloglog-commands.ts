@@ -3,63 +3,125 @@
 import { type ByteString, integerReply, okReply, type Reply } from '../../../base/index.ts';
 import type { Args } from '../../arguments/arguments.ts';
 import { allKeys, basesOf, type CommandSpec } from '../../command-spec/command.ts';
+import type { Estimate } from '../../command-spec/command-cost.ts';
 import { wholeKeys } from '../../costs/element-estimates.ts';
 import {
+  copiedBytes,
   copiedText,
   hashedArguments,
   mergedCounters,
   oneCounter,
 } from '../../costs/size-estimates.ts';
+import { noVisits, sinceChunks } from '../../costs/string-estimates.ts';
 import { refuseCommand } from '../../replies/refusal.ts';
 import type { Store } from '../../store/store.ts';
+import { sliceOfText, textLengthOf } from '../../values/chunked-string.ts';
+import { stringAt } from '../strings/byte-ranges.ts';
+import { estimate, RememberedEstimates } from './cardinality.ts';
+import { RegisterEditor, refuseCorrupt } from './register-editor.ts';
 import {
-  decodeRegisters,
+  cachedEstimateOf,
+  denseBytes,
+  emptyHyperLogLog,
   encodeRegisters,
-  estimate,
   isDense,
   isHyperLogLog,
+  mergeInto,
   registerCount,
   registerPlaceOf,
+  sparseBytesMax,
+  validBytesMax,
 } from './registers.ts';
 
 const { read, write } = basesOf('hyperloglog');
 
-function registersOf(store: Store, key: ByteString): Uint8Array | null {
-  const text = store.get(key);
-  if (text === undefined) return null;
+const remembered = new RememberedEstimates();
+/** What `merged` returns. It is reused, because allocating it takes longer than counting a small HyperLogLog. */
+const highest = new Uint8Array(registerCount);
+
+/** Returns a key's HyperLogLog. Of a string that is too long to be valid, it returns just enough to show that. */
+function hyperLogLogAt(store: Store, key: ByteString): ByteString | undefined {
+  const value = stringAt(store, key);
+  if (value === undefined) return undefined;
+  const text = sliceOfText(value, 0, validBytesMax + 1);
   if (!isHyperLogLog(text)) refuseCommand('WRONGTYPE Key is not a valid HyperLogLog string value.');
-  return decodeRegisters(text) ?? refuseCommand('INVALIDOBJ Corrupted HLL object detected');
+  return text;
 }
 
-function save(store: Store, key: ByteString, registers: Uint8Array, mustBeDense: boolean): void {
-  store.set(key, encodeRegisters(registers, mustBeDense), store.deadlineMs(key));
-}
-
-function runPfAdd(store: Store, [key = '', ...elements]: Args): Reply {
-  const known = registersOf(store, key);
-  const registers = known ?? new Uint8Array(registerCount);
-  let hasChanged = known === null;
-  for (const element of elements) {
-    const { register, value } = registerPlaceOf(element);
-    if ((registers[register] as number) >= value) continue;
-    registers[register] = value;
-    hasChanged = true;
-  }
-  const text = store.get(key);
-  if (hasChanged) save(store, key, registers, text !== undefined && isDense(text));
-  return integerReply(hasChanged ? 1 : 0);
-}
-
-/** Merges the HyperLogLogs at `keys` by taking the maximum of each register. */
+/** Merges the HyperLogLogs at `keys` by taking the maximum of each register. The next call overwrites the result. */
 function merged(store: Store, keys: Args): Uint8Array {
-  const highest = new Uint8Array(registerCount);
+  highest.fill(0);
   for (const key of keys) {
-    const registers = registersOf(store, key);
-    for (let at = 0; registers && at < registerCount; at += 1)
-      highest[at] = Math.max(highest[at] as number, registers[at] as number);
+    const text = hyperLogLogAt(store, key);
+    if (text !== undefined && !mergeInto(highest, text)) refuseCorrupt();
   }
   return highest;
 }
+
+function isAnyDense(store: Store, keys: Args): boolean {
+  return keys.some((key) => isDense(hyperLogLogAt(store, key) ?? emptyHyperLogLog));
+}
+
+function runPfAdd(store: Store, args: Args): Reply {
+  const [key = ''] = args;
+  const known = hyperLogLogAt(store, key);
+  const editor = store.owner.rules.chunksLongStrings
+    ? new RegisterEditor(known ?? emptyHyperLogLog)
+    : reencoder(store, key);
+  let hasChanged = known === undefined;
+  for (let at = 1; at < args.length; at += 1) {
+    const { register, value } = registerPlaceOf(args[at] as ByteString);
+    if (editor.raise(register, value)) hasChanged = true;
+  }
+  if (hasChanged) store.set(key, editor.finish(), store.deadlineMs(key));
+  return integerReply(hasChanged ? 1 : 0);
+}
+
+/** Edits a HyperLogLog as the rule sets before `chunksLongStrings` do: it decodes and encodes all registers. */
+function reencoder(store: Store, key: ByteString): Pick<RegisterEditor, 'raise' | 'finish'> {
+  const registers = merged(store, [key]);
+  return {
+    raise(register, value) {
+      const isHigher = value > (registers[register] as number);
+      if (isHigher) registers[register] = value;
+      return isHigher;
+    },
+    finish: () => encodeRegisters(registers, isAnyDense(store, [key])),
+  };
+}
+
+function runPfCount(store: Store, keys: Args): Reply {
+  const { rules } = store.owner;
+  const text =
+    keys.length === 1 && rules.repliesAs72
+      ? (hyperLogLogAt(store, keys[0] ?? '') ?? emptyHyperLogLog)
+      : null;
+  const known = text === null ? undefined : (cachedEstimateOf(text) ?? remembered.get(text));
+  if (known !== undefined) return integerReply(known);
+  const estimated = estimate(merged(store, keys), rules);
+  if (text !== null) remembered.add(text, estimated);
+  return integerReply(estimated);
+}
+
+function runPfMerge(store: Store, keys: Args): Reply {
+  const [key = ''] = keys;
+  const registers = merged(store, keys);
+  const mustBeDense = isAnyDense(store, keys);
+  const text = store.owner.rules.chunksLongStrings
+    ? new RegisterEditor(hyperLogLogAt(store, key) ?? emptyHyperLogLog)
+        .raiseAll(registers, mustBeDense)
+        .finish()
+    : encodeRegisters(registers, mustBeDense);
+  store.set(key, text, store.deadlineMs(key));
+  return okReply;
+}
+
+/** The cost of finding each element's register in the sparse encoding, which may grow meanwhile. */
+const searchedRuns: Estimate = (store, args) => {
+  const length = textLengthOf(store.value(args[0] ?? ''));
+  const searched = length === denseBytes ? 0 : Math.max(sparseBytesMax, length);
+  return ((args.length - 1) * Math.min(searched, validBytesMax)) / copiedBytes;
+};
 
 export const hyperLogLogCommands: readonly CommandSpec[] = [
   {
@@ -70,7 +132,10 @@ export const hyperLogLogCommands: readonly CommandSpec[] = [
     summary: 'Records elements in a HyperLogLog, and returns 1 if that changed it.',
     categories: ['fast'],
     access: 'RW insert',
-    cost: { elements: null, sizes: [copiedText, oneCounter, hashedArguments] },
+    cost: {
+      elements: null,
+      sizes: [copiedText, oneCounter, hashedArguments, sinceChunks(searchedRuns, noVisits)],
+    },
     run: runPfAdd,
   },
   {
@@ -83,7 +148,7 @@ export const hyperLogLogCommands: readonly CommandSpec[] = [
     access: 'RW access',
     isPausedWithWrites: true,
     cost: { elements: wholeKeys, sizes: [mergedCounters], inScripts: ['thorough'] },
-    run: (store, keys) => integerReply(estimate(merged(store, keys))),
+    run: runPfCount,
   },
   {
     ...write,
@@ -100,11 +165,6 @@ export const hyperLogLogCommands: readonly CommandSpec[] = [
       multiplies: true,
       inScripts: ['thorough'],
     },
-    run: (store, keys) => {
-      const registers = merged(store, keys);
-      const isAnyDense = keys.some((key) => store.has(key) && isDense(store.get(key) ?? ''));
-      save(store, keys[0] ?? '', registers, isAnyDense);
-      return okReply;
-    },
+    run: runPfMerge,
   },
 ];

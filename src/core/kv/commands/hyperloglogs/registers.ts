@@ -3,83 +3,130 @@
  * dense (6 bits per register) or sparse (run-length encoded).
  */
 
-import type { ByteString } from '../../../base/index.ts';
+import { type ByteString, newByteArray, sliceOf } from '../../../base/index.ts';
 import { murmurHash64 } from './murmur-hash.ts';
 
 const registerBits = 14;
 export const registerCount = 2 ** registerBits;
 /** How many bits of an element's 64-bit hash remain after the register index. They set the register's value. */
-const patternBits = 64 - registerBits;
+export const patternBits = 64 - registerBits;
 
 const magic = 'HYLL';
-const headerBytes = 16;
-const denseBytes = headerBytes + (registerCount * 6) / 8;
-/** The header's cached cardinality field, with the flag set that marks the cache as invalid. */
+export const encodingAt = magic.length;
+/** The header ends with a cached estimate of 8 bytes, the lowest first. Its highest bit says that it is stale. */
+const cacheAt = 8;
+export const headerBytes = 16;
+export const staleFlag = 0x80;
+export const denseBytes = headerBytes + (registerCount * 6) / 8;
+/** No valid HyperLogLog is longer, because each run of the sparse encoding takes at most two bytes. */
+export const validBytesMax = headerBytes + 2 * registerCount;
 const noCachedCount = '\0\0\0\0\0\0\0\u0080';
 const denseHeader = `${magic}\u0000\0\0\0${noCachedCount}`;
 const sparseHeader = `${magic}\u0001\0\0\0${noCachedCount}`;
+export const emptyHyperLogLog = sparseHeader + String.fromCharCode(...runOf(0, registerCount));
 
 /** The sparse encoding is converted to dense when its size or a register exceeds these limits. */
-const sparseBytesMax = 3000;
-const sparseRegisterMax = 32;
+export const sparseBytesMax = 3000;
+export const sparseRegisterMax = 32;
+/** The longest run of registers that are not zero. */
+export const valueRunMax = 4;
 
 /** Returns whether a string looks like a HyperLogLog. Its registers may be damaged nevertheless. */
 export function isHyperLogLog(text: ByteString): boolean {
   if (!text.startsWith(magic) || text.length < headerBytes) return false;
-  const encoding = text.charCodeAt(magic.length);
+  const encoding = text.charCodeAt(encodingAt);
   return encoding === 1 || (encoding === 0 && text.length === denseBytes);
 }
 
 export function isDense(text: ByteString): boolean {
-  return text.charCodeAt(magic.length) === 0;
+  return text.charCodeAt(encodingAt) === 0;
 }
 
-/** Decodes a HyperLogLog string to one byte per register. Returns null if the string is corrupt. */
-export function decodeRegisters(text: ByteString): Uint8Array | null {
-  return isDense(text) ? decodeDense(text) : decodeSparse(text);
+/** Returns the estimate in the header, or null if it is stale. Only a value that was counted on Redis has one. */
+export function cachedEstimateOf(text: ByteString): bigint | null {
+  if (text.charCodeAt(headerBytes - 1) & staleFlag) return null;
+  let cached = 0n;
+  for (let at = headerBytes - 1; at >= cacheAt; at -= 1)
+    cached = (cached << 8n) | BigInt(text.charCodeAt(at));
+  return cached;
 }
 
-function decodeDense(text: ByteString): Uint8Array {
-  const registers = new Uint8Array(registerCount);
-  for (let at = 0; at < registerCount; at += 4) {
-    const byte = headerBytes + (at / 4) * 3;
+/** A run of the sparse encoding is one byte, or two for a long run of zeros. These functions take its first byte. */
+export function bytesOfRun(first: number): number {
+  return first >> 6 === 1 ? 2 : 1;
+}
+
+export function valueOfRun(first: number): number {
+  return first >= 0x80 ? ((first >> 2) & 31) + 1 : 0;
+}
+
+export function lengthOfRun(first: number, second: number): number {
+  if (first >= 0x80) return (first & 3) + 1;
+  return (first >= 0x40 ? ((first & 63) << 8) | second : first) + 1;
+}
+
+/** Returns the bytes of a run of `length` registers, which may be none. */
+export function runOf(value: number, length: number): readonly number[] {
+  const rest = length - 1;
+  if (length === 0) return [];
+  if (value > 0) return [0x80 | ((value - 1) << 2) | rest];
+  return length <= 64 ? [rest] : [0x40 | (rest >> 8), rest & 255];
+}
+
+/** Raises `registers`, which have one byte each, to those of a HyperLogLog. Returns false if that is corrupt. */
+export function mergeInto(registers: Uint8Array, text: ByteString): boolean {
+  if (!isDense(text)) return mergeSparseInto(registers, text);
+  for (let at = 0, byte = headerBytes; at < registerCount; at += 4, byte += 3) {
     const bits =
       text.charCodeAt(byte) | (text.charCodeAt(byte + 1) << 8) | (text.charCodeAt(byte + 2) << 16);
-    for (let each = 0; each < 4; each += 1) registers[at + each] = (bits >> (6 * each)) & 63;
+    for (let each = 0; each < 4; each += 1) raise(registers, at + each, (bits >> (6 * each)) & 63);
   }
-  return registers;
+  return true;
 }
 
-function decodeSparse(text: ByteString): Uint8Array | null {
-  const registers = new Uint8Array(registerCount);
+function mergeSparseInto(registers: Uint8Array, text: ByteString): boolean {
   let register = 0;
-  for (let at = headerBytes; at < text.length && register <= registerCount; at += 1) {
-    const byte = text.charCodeAt(at);
-    if (byte >= 0x80) {
-      const length = (byte & 3) + 1;
-      registers.fill(((byte >> 2) & 31) + 1, register, register + length);
-      register += length;
-    } else if (byte >= 0x40) {
-      at += 1;
-      register += (((byte & 63) << 8) | text.charCodeAt(at)) + 1;
-    } else register += (byte & 63) + 1;
+  for (let at = headerBytes; at < text.length;) {
+    const first = text.charCodeAt(at);
+    at += bytesOfRun(first);
+    const end = register + lengthOfRun(first, at <= text.length ? text.charCodeAt(at - 1) : 0);
+    if (end > registerCount) return false;
+    const value = valueOfRun(first);
+    for (; value > 0 && register < end; register += 1) raise(registers, register, value);
+    register = end;
   }
-  return register === registerCount ? registers : null;
+  return register === registerCount;
 }
 
-/** Encodes the registers as sparse if they fit and `mustBeDense` is false, and as dense otherwise. */
+/** Has no branch, because the processor could not predict it. */
+function raise(registers: Uint8Array, at: number, value: number): void {
+  const excess = (registers[at] as number) - value;
+  registers[at] = value + (excess & ~(excess >> 31));
+}
+
+/** Writes the registers in the dense encoding after the header in `bytes`. */
+export function writeDense(bytes: Uint8Array, registers: Uint8Array): void {
+  for (let at = 0, byte = headerBytes; at < registerCount; at += 4, byte += 3) {
+    let bits = 0;
+    for (let each = 0; each < 4; each += 1) bits |= (registers[at + each] as number) << (6 * each);
+    bytes[byte] = bits;
+    bytes[byte + 1] = bits >> 8;
+    bytes[byte + 2] = bits >> 16;
+  }
+}
+
+/**
+ * Encodes the registers from scratch: as sparse if they fit and `mustBeDense` is false, and as dense otherwise. The
+ * bytes may differ from those that Redis gets by editing, so only the rule sets before `chunksLongStrings` do this.
+ */
 export function encodeRegisters(registers: Uint8Array, mustBeDense: boolean): ByteString {
   return (mustBeDense ? null : encodeSparse(registers)) ?? encodeDense(registers);
 }
 
 function encodeDense(registers: Uint8Array): ByteString {
-  const bytes: number[] = [];
-  for (let at = 0; at < registerCount; at += 4) {
-    let bits = 0;
-    for (let each = 0; each < 4; each += 1) bits |= (registers[at + each] as number) << (6 * each);
-    bytes.push(bits & 255, (bits >> 8) & 255, bits >> 16);
-  }
-  return denseHeader + String.fromCharCode(...bytes);
+  const bytes = newByteArray(denseBytes);
+  writeDense(bytes, registers);
+  return denseHeader + sliceOf(bytes, headerBytes, denseBytes);
 }
 
 function encodeSparse(registers: Uint8Array): ByteString | null {
@@ -89,56 +136,12 @@ function encodeSparse(registers: Uint8Array): ByteString | null {
     let end = at + 1;
     while (end < registerCount && registers[end] === value) end += 1;
     if (value > sparseRegisterMax || bytes.length > sparseBytesMax) return null;
-    if (value === 0) bytes.push(...zeroRun(end - at));
-    else
-      for (; at < end; at += 4) bytes.push(0x80 | ((value - 1) << 2) | (Math.min(4, end - at) - 1));
+    const runMax = value === 0 ? registerCount : valueRunMax;
+    for (; at < end; at += runMax) bytes.push(...runOf(value, Math.min(runMax, end - at)));
     at = end;
   }
   const length = headerBytes + bytes.length;
   return length > sparseBytesMax ? null : sparseHeader + String.fromCharCode(...bytes);
-}
-
-function zeroRun(length: number): readonly number[] {
-  const rest = length - 1;
-  return length <= 64 ? [rest] : [0x40 | (rest >> 8), rest & 255];
-}
-
-/** Returns the estimated number of different elements (Ertl, "New cardinality estimation algorithms"). */
-export function estimate(registers: Uint8Array): number {
-  const counts = new Array<number>(patternBits + 2).fill(0);
-  for (let at = 0; at < registerCount; at += 1) {
-    const register = registers[at] as number;
-    counts[register] = (counts[register] ?? 0) + 1;
-  }
-  const countOf = (value: number) => counts[value] as number;
-  let sum = registerCount * tau(1 - countOf(patternBits + 1) / registerCount);
-  for (let value = patternBits; value >= 1; value -= 1) sum = (sum + countOf(value)) * 0.5;
-  sum += registerCount * sigma(countOf(0) / registerCount);
-  return Math.round((0.5 / Math.LN2) * registerCount * (registerCount / sum));
-}
-
-function sigma(share: number): number {
-  if (share === 1) return Number.POSITIVE_INFINITY;
-  let [power, factor, sum, before] = [share, 1, share, Number.NaN];
-  while (sum !== before) {
-    power *= power;
-    before = sum;
-    sum += power * factor;
-    factor += factor;
-  }
-  return sum;
-}
-
-function tau(share: number): number {
-  if (share === 0 || share === 1) return 0;
-  let [root, factor, sum, before] = [share, 1, 1 - share, Number.NaN];
-  while (sum !== before) {
-    root = Math.sqrt(root);
-    before = sum;
-    factor *= 0.5;
-    sum -= (1 - root) ** 2 * factor;
-  }
-  return sum / 3;
 }
 
 /** Hashes an element to a register index, and to the minimum value that this register must then hold. */
