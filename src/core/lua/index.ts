@@ -5,7 +5,7 @@ export { Engine } from './engine.ts';
 export { compileSteps } from './load-library.ts';
 export { LuaError } from './lua-error.ts';
 export { defaultLimits, ScriptLimitError, type ScriptLimits } from './meter.ts';
-export { formatGeneral } from './numbers.ts';
+export { formatFixed, formatGeneral } from './numbers.ts';
 export { sha1 } from './sha1.ts';
 export { textOfCodes } from './texts.ts';
 export {

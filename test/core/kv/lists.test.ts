@@ -1,4 +1,4 @@
-/** Transcripts of the commands on lists; the replies are those of Redis 7.0. */
+/** Transcripts of the commands on lists; the replies are those of Redis 7.2. */
 
 import { test } from 'node:test';
 import { play } from './transcript.ts';

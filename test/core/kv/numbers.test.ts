@@ -1,4 +1,4 @@
-/** Tests the parsing and formatting of floating-point numbers against the output of Redis 7.0. */
+/** Tests the parsing and formatting of floating-point numbers against the output of Redis 7.2. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,4 +1,4 @@
-/** Transcripts of the commands on sets; the replies are those of Redis 7.0. */
+/** Transcripts of the commands on sets; the replies are those of Redis 7.2. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

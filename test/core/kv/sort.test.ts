@@ -1,4 +1,4 @@
-/** Transcripts of SORT and OBJECT; the replies are those of Redis 7.0. */
+/** Transcripts of SORT and OBJECT; the replies are those of Redis 7.2. */
 
 import { test } from 'node:test';
 import { play } from './transcript.ts';
@@ -79,11 +79,11 @@ test('OBJECT ENCODING returns the encoding names of Redis', () => {
     > sadd t a
     (integer) 1
     > object encoding t
-    "hashtable"
+    "listpack"
     > rpush l a
     (integer) 1
     > object encoding l
-    "quicklist"
+    "listpack"
     > hset h a 1
     (integer) 1
     > object encoding h

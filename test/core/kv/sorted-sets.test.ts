@@ -1,4 +1,4 @@
-/** Transcripts of the commands on sorted sets; the replies are those of Redis 7.0. */
+/** Transcripts of the commands on sorted sets; the replies are those of Redis 7.2. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -28,7 +28,7 @@ test('ZADD keeps members in the order of their scores', () => {
     > zadd z nx incr 1 a
     (nil)
     > zincrby z 0.1 a
-    "6.0999999999999996"
+    "6.1"
     > zincrby z inf a
     "inf"
     > zincrby z -inf a

@@ -40,21 +40,16 @@ const spellings = [
 
 /** The calls and spellings that are not compared. docs/reference/compatibility.md describes these differences. */
 const differences: readonly (readonly [calls: RegExp, spellings: Words])[] = [
-  // Redis refuses these, but logs may hold them.
-  [/^lcs/, padded],
-  [/^sort.* (k|\*)$/, beyondDoubles],
-  [/^lpos .* rank|block \?|^client pause|^wait 0|^xautoclaim .* count/, largeIntegers],
-  [/^b[lrz].*(\?$|pop \?)/, [...largeDoubles, '9223372036854775807', ...longest]],
-  // These exceed one of our limits, or overflow in Redis.
+  // A node refuses these, because they exceed one of our limits, or overflow in Redis.
   [/^(p?setex|p?expire |getex k .x |set k v .x |[sg]etbit k \?|bitfield.* u8 )/, largeIntegers],
   [/^(.rand|config|lset)/, largeIntegers],
-  [/^b[lrz].*(\?$|pop \?)/, [...beyondDoubles, ...infinities]],
+  [/^b[lrz].*(\?$|pop \?)/, beyondDoubles],
   [/^bitfield.* [iu]\?/, withNul],
-  // Only the wording of the error differs, or the sign of a zero.
-  [/^geo(add|radius(_ro)? k (\? 1|1 \? 100)|.* fromlonlat)/, [...largeDoubles, ...infinities]],
   [/^config/, ['-1']],
+  // Redis fails to allocate room for so many entries.
+  [/^xautoclaim .* count/, ['9007199254740993']],
+  // An error quotes an argument without its control characters, and shortens a long one.
   [/^xclaim k g ann 0 (1-)?\?/, [...withNul, ...longest]],
-  [/^z(union|inter) .* weights/, list('-0 -00 -0.0 -0x0')],
 ];
 
 interface SpellingCase {

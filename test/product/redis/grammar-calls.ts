@@ -20,6 +20,9 @@ const incomparable: readonly RegExp[] = [
   /bylex|zlexcount/i,
   // Help, statistics, and what a node refuses.
   /\b(object|script|function|xinfo|xgroup) (help|idletime|dump|refcount|encoding)/i,
+  // An error quotes a name without its control characters, and shortens a long one.
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the characters in question
+  /\b(x[a-z]+|object|script|function) .*([\0-\x1f]|x{500})/is,
   // Offsets and times beyond a node's limits, and indexes that overflow in Redis.
   /\b([gs]etbit|setrange|bitfield(_ro)?|lset) .*\d{9}/is,
   /\b(p?expire(at)?|p?setex|[ep]x(at)?) .*\d{16}/is,

@@ -11,6 +11,7 @@ import { type Args, checkBy, positiveOf, readOptions } from '../arguments/argume
 import { type CommandSpec, keysAfterCount } from '../command-spec/command.ts';
 import { poppedCount } from '../costs/element-estimates.ts';
 import { refuseSyntax } from '../replies/refusal.ts';
+import type { RuleSet } from '../rule-sets.ts';
 import type { Store } from '../store/store.ts';
 import type { Collection, CollectionType } from '../values/collection.ts';
 import { timeoutOf, waitReply, withLastTimeout } from './waiting.ts';
@@ -68,6 +69,11 @@ export function multiPop<End extends string>(from: Popping<End>) {
 
 /** Returns what the specs of BLMPOP and BZMPOP share. */
 export function blockingMultiPop<End extends string>(from: Popping<End>) {
+  const read = ([timeout, ...args]: Args, rules: RuleSet) => {
+    // Redis reports a wrong timeout last, but earlier rule sets report it first.
+    if (!rules.repliesAs72) timeoutOf(timeout, rules);
+    return { pop: readPop(from, args), timeoutMs: timeoutOf(timeout, rules) };
+  };
   return {
     ...multiPop(from),
     arity: -5,
@@ -75,10 +81,9 @@ export function blockingMultiPop<End extends string>(from: Popping<End>) {
     categories: ['blocking'],
     timeout: () => ({ at: 0, unitMs: 1000 }),
     event: ([, ...args]) => from.event(readPop(from, args).end),
-    check: checkBy(([timeout, ...args], rules) => [timeoutOf(timeout, rules), readPop(from, args)]),
+    check: checkBy(read),
     run: (store, args) => {
-      const timeoutMs = timeoutOf(args[0], store.owner.rules);
-      const pop = readPop(from, args.slice(1));
+      const { pop, timeoutMs } = read(args, store.owner.rules);
       const popped = popFirst(from, store, pop);
       const countMax = pop.count ?? 1;
       return popped ?? waitReply(from.type, { keys: pop.keys, countMax, timeoutMs, args });

@@ -12,6 +12,7 @@ import type { RuleSet } from '../rule-sets.ts';
 import { globMatcher } from '../store/glob.ts';
 import type { Store } from '../store/store.ts';
 import { WorkMeter } from '../store/work-meter.ts';
+import type { Collection } from '../values/collection.ts';
 import { elementScanSteps } from './scripts/command-steps.ts';
 
 const countDefault = 10;
@@ -36,12 +37,28 @@ function parseCursor(given: ByteString, rules: RuleSet): number | null {
   return cursor === null ? null : Number(cursor);
 }
 
+function cursorOf(digits: ByteString, rules: RuleSet): number {
+  return parseCursor(digits, rules) ?? refuseCommand('ERR invalid cursor');
+}
+
+/** Reads the arguments of HSCAN, SSCAN or ZSCAN. Like Redis, it looks at the options only if the key has this type. */
+export function elementScanOptionsOf(
+  store: Store,
+  [key = '', ...words]: Args,
+  type: new () => Collection,
+): ScanOptions {
+  const { rules } = store.owner;
+  if (!rules.repliesAs72) return scanOptionsOf(store, words);
+  cursorOf(words[0] ?? '', rules);
+  return scanOptionsOf(store, store.read(key, type) ? words : words.slice(0, 1));
+}
+
 export function scanOptionsOf(
   store: Store,
   [digits = '', ...words]: Args,
   hasType = false,
 ): ScanOptions {
-  const cursor = parseCursor(digits, store.owner.rules) ?? refuseCommand('ERR invalid cursor');
+  const cursor = cursorOf(digits, store.owner.rules);
   const given = readOptions(words, {
     match: (next) => next(),
     type: hasType && ((next) => next().toLowerCase()),

@@ -13,6 +13,7 @@ import {
 import { checkBy } from '../arguments/arguments.ts';
 import type { Command, CommandSpec } from '../command-spec/command.ts';
 import { parseDouble } from '../numbers/doubles.ts';
+import { longDoubleCharsMax } from '../numbers/long-doubles.ts';
 import { refuseCommand } from '../replies/refusal.ts';
 import { latestRuleSet, type RuleSet } from '../rule-sets.ts';
 import type { Store } from '../store/store.ts';
@@ -21,13 +22,24 @@ import { Stream } from '../values/stream.ts';
 import { parseId } from '../values/stream-id.ts';
 
 /** Parses a timeout in seconds, and returns it in whole ms; 0 means forever. */
-export function timeoutOf(text: ByteString | undefined, rules: RuleSet): number {
-  const seconds = parseDouble(text ?? '', rules);
-  if (seconds === null || !Number.isFinite(seconds))
+export function timeoutOf(given: ByteString | undefined, rules: RuleSet): number {
+  const text = given ?? '';
+  const { repliesAs72 } = rules;
+  const seconds = repliesAs72 && text.length > longDoubleCharsMax ? null : parseDouble(text, rules);
+  if (seconds === null || !(repliesAs72 || Number.isFinite(seconds)))
     return refuseCommand('ERR timeout is not a float or out of range');
   // Redis rounds up to whole ms before it looks at the sign.
   if (rules.readsNumbersAsC && seconds < 0 && seconds >= -0.001) return 0;
-  return seconds < 0 ? refuseCommand('ERR timeout is negative') : Math.ceil(seconds * 1000);
+  if (seconds < 0) refuseCommand('ERR timeout is negative');
+  checkTimeout(seconds * 1000, rules);
+  return Math.ceil(seconds * 1000);
+}
+
+/** Redis refuses a timeout that overflows 64 bits when it is added to the date. This leaves 139 years for the date. */
+const timeoutMsMax = 2 ** 63 - 2 ** 42;
+
+export function checkTimeout(timeoutMs: number | null, { repliesAs72 }: RuleSet): void {
+  if (repliesAs72 && (timeoutMs ?? 0) > timeoutMsMax) refuseCommand('ERR timeout is out of range');
 }
 
 /** What the specs of commands share that wait for one element, and whose last argument is the timeout. */

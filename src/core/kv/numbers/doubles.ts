@@ -21,6 +21,7 @@ const zeroPattern = /^[+-]?(?:[0.]*(?:e|$)|0x[0.]*(?:p|$))/i;
 const mantissaBits = 53;
 /** The exponent of the smallest subnormal number. */
 const exponentMin = -1074;
+const normalMin = 2.2250738585072014e-308;
 
 /** Parses a double. Returns null if the text is not a number, or if it overflows or underflows. */
 export function parseDouble(text: ByteString, rules: RuleSet): number | null {
@@ -39,6 +40,18 @@ export function toDouble(given: ByteString, rules: RuleSet): number | null {
   if (plainPattern.test(given)) return Number(given);
   const text = rules.readsNumbersAsC ? beforeNul(given) : given;
   return text === '' ? 0 : nearestDouble(afterBlanks(text), rules);
+}
+
+/** Like `toDouble`, but also null if `strtod` reports a range error: the number overflows, or underflows and loses digits. */
+export function toDoubleInRange(given: ByteString, rules: RuleSet): number | null {
+  const value = toDouble(given, rules);
+  if (value === null || (Number.isFinite(value) && Math.abs(value) >= normalMin)) return value;
+  const text = afterBlanks(beforeNul(given));
+  if (value === 0 || !Number.isFinite(value)) return text === '' ? 0 : parseDouble(text, rules);
+  // Only a hexadecimal number is likely to equal a subnormal one.
+  const hex = parseHex(text);
+  const lostBits = hex ? Math.max(0, exponentMin - hex.exponent) : 0;
+  return hex && BigInt.asUintN(lostBits, hex.mantissa) === 0n ? value : null;
 }
 
 function nearestDouble(text: ByteString, rules: RuleSet): number | null {

@@ -15,7 +15,7 @@ const exponentMin = -16_445;
 const wholeBitsMax = 16_384;
 const decimalPattern = /^([+-]?)([0-9]*)(?:\.([0-9]*))?(?:e([+-]?)([0-9]+))?$/i;
 /** The longest input that Redis accepts. */
-const charsMax = 5 * 1024 - 1;
+export const longDoubleCharsMax = 5 * 1024 - 1;
 /** Every rule set accepts an exponent of this many digits, if the point is at most so far from the first digit. */
 const usualPowerDigitsMax = 5;
 const usualPlacesMax = 4932;
@@ -29,7 +29,7 @@ const infinite: LongDouble = { mantissa: 0n, exponent: Number.POSITIVE_INFINITY 
 
 /** Parses a number or `inf`. Returns null if the text is malformed, too long or out of range. */
 export function parseLongDouble(text: ByteString, rules: RuleSet): LongDouble | null {
-  if (text.length > charsMax) return null;
+  if (text.length > longDoubleCharsMax) return null;
   if (/^[+-]?inf(inity)?$/i.test(text)) return infinite;
   const match = decimalPattern.exec(text);
   if (!match) return rules.readsNumbersAsC ? inRange(parseHex(text)) : null;

@@ -36,6 +36,10 @@ function fitListpack(entries: readonly Scored[]): boolean {
   );
 }
 
+export function inScoreOrder(entries: readonly Scored[]): readonly Scored[] {
+  return sortByNumber(entries, ({ value }) => value);
+}
+
 export class SortedSet extends Collection {
   readonly type = 'zset';
   readonly #byMember: Dictionary<number>;
@@ -70,7 +74,7 @@ export class SortedSet extends Collection {
     const entries = fitListpack(found)
       ? found.map((entry) => withValue(entry, compactScore(entry.value)))
       : found;
-    return sortByNumber(entries, ({ value }) => value);
+    return inScoreOrder(entries);
   }
 
   get encoding(): string {

@@ -7,6 +7,7 @@ import {
   doubleReply,
   type Reply,
 } from '../../../base/index.ts';
+import { formatFixed } from '../../../lua/index.ts';
 import { parseDouble } from '../../numbers/doubles.ts';
 import { formatLongDouble, longDoubleOf } from '../../numbers/long-doubles.ts';
 import { refuseCommand } from '../../replies/refusal.ts';
@@ -19,10 +20,11 @@ export function readPlace(rules: RuleSet, longitudeText = '', latitudeText = '')
   const [longitude, latitude] = [longitudeText, latitudeText].map(
     (text) => parseDouble(text, rules) ?? refuseCommand('ERR value is not a valid float'),
   ) as [number, number];
-  if (Math.abs(longitude) > longitudeMax || Math.abs(latitude) > latitudeMax)
-    refuseCommand(
-      `ERR invalid longitude,latitude pair ${longitude.toFixed(6)},${latitude.toFixed(6)}`,
-    );
+  if (Math.abs(longitude) > longitudeMax || Math.abs(latitude) > latitudeMax) {
+    const show = (degrees: number) =>
+      rules.repliesAs72 ? formatFixed(degrees, 6) : degrees.toFixed(6);
+    refuseCommand(`ERR invalid longitude,latitude pair ${show(longitude)},${show(latitude)}`);
+  }
   return { longitude, latitude };
 }
 

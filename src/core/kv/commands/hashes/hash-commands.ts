@@ -30,7 +30,7 @@ import type { Store } from '../../store/store.ts';
 import { type Field, Hash } from '../../values/hash.ts';
 import { joinParts } from '../../values/sequence.ts';
 import { counting, deleting } from '../collections.ts';
-import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.ts';
+import { elementScanCost, elementScanOptionsOf, scanReply } from '../scanning.ts';
 
 const { read, write, removal } = basesOf('hash');
 
@@ -107,9 +107,12 @@ function runHrandField(store: Store, args: Args): Reply {
     : arrayReply(fields.map(([name]) => bulkReply(name)));
 }
 
-function runHscan(store: Store, [key = '', ...words]: Args): Reply {
-  const { cursor, count, matches } = scanOptionsOf(store, words);
-  const { fields, next } = store.read(key, Hash)?.scan(cursor, count) ?? { fields: [], next: 0 };
+function runHscan(store: Store, args: Args): Reply {
+  const { cursor, count, matches } = elementScanOptionsOf(store, args, Hash);
+  const { fields, next } = store.read(args[0] ?? '', Hash)?.scan(cursor, count) ?? {
+    fields: [],
+    next: 0,
+  };
   return scanReply(next, joinParts(fields.filter(([name]) => matches(name))));
 }
 

@@ -10,7 +10,12 @@ import {
 import { basesOf, type CommandSpec, type SubcommandSpec } from '../../command-spec/command.ts';
 import { parseInt64 } from '../../numbers/integers.ts';
 import { refuseCommand } from '../../replies/refusal.ts';
+import type { RuleSet } from '../../rule-sets.ts';
 import type { Value } from '../../store/store-snapshot.ts';
+import { bytesOfPart, compactPartBytesMax } from '../../values/collection.ts';
+import { List } from '../../values/list.ts';
+import { MemberSet } from '../../values/member-set.ts';
+import { joinParts } from '../../values/sequence.ts';
 import { withSubcommands } from '../subcommands.ts';
 import { keyAfterSubcommand } from '../users/key-access.ts';
 
@@ -21,7 +26,23 @@ const embeddedBytesMax = 44;
 const sharedIntegers = 10_000n;
 const sharedRefcount = 2_147_483_647;
 
-function encodingOf(value: Value): string {
+/** The most that Redis 7.2 keeps in one listpack: the members of a set, and the bytes of a list. */
+const listpackMembersMax = 128;
+const listpackBytesMax = 8192;
+/** About what a listpack adds to each element. */
+const elementHeaderBytes = 2;
+
+/** Redis 7.2 also has listpacks for sets and lists. Nodes store these in one way, so the content alone decides. */
+function fitsListpack(value: Value): boolean {
+  if (value instanceof List)
+    return value.usedBytes - value.size * (bytesOfPart('') - elementHeaderBytes) < listpackBytesMax;
+  if (!(value instanceof MemberSet) || value.encoding === 'intset') return false;
+  if (value.size > listpackMembersMax) return false;
+  return joinParts(value.parts()).every((member) => member.length <= compactPartBytesMax);
+}
+
+function encodingOf(value: Value, rules: RuleSet): string {
+  if (rules.repliesAs72 && fitsListpack(value)) return 'listpack';
   if (typeof value !== 'string') return value.encoding;
   if (parseInt64(value) !== null) return 'int';
   return value.length <= embeddedBytesMax ? 'embstr' : 'raw';
@@ -32,13 +53,13 @@ function refcountOf(value: Value): number {
   return integer !== null && integer >= 0 && integer < sharedIntegers ? sharedRefcount : 1;
 }
 
-type Show = (value: Value) => Reply;
+type Show = (value: Value, rules: RuleSet) => Reply;
 
 const subcommands: Readonly<Record<string, SubcommandSpec & { readonly show: Show }>> = {
   encoding: {
     argCount: 1,
     help: ['<key>', 'Names the encoding that Redis would use for the value, such as `int`.'],
-    show: (value) => bulkReply(encodingOf(value)),
+    show: (value, rules) => bulkReply(encodingOf(value, rules)),
   },
   refcount: {
     argCount: 1,
@@ -79,7 +100,7 @@ export const objectCommand: CommandSpec = {
   ...withSubcommands('object', subcommands, (store, [word = '', key = '']) => {
     const { show } = assertPresent(subcommands[word.toLowerCase()], 'an unchecked subcommand');
     const value = store.value(key);
-    return value === undefined ? nullReply : show(value);
+    return value === undefined ? nullReply : show(value, store.owner.rules);
   }),
 };
 

@@ -6,7 +6,7 @@ import { noLimit, readLimit } from '../../arguments/ranges.ts';
 import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
 import { wholeKeys } from '../../costs/element-estimates.ts';
 import { longElementsOfKey } from '../../costs/size-estimates.ts';
-import { toDouble } from '../../numbers/doubles.ts';
+import { toDouble, toDoubleInRange } from '../../numbers/doubles.ts';
 import { refuseAtLimit, refuseCommand, unlessRefused } from '../../replies/refusal.ts';
 import { bulkOrNull } from '../../replies/reply-forms.ts';
 import type { Store } from '../../store/store.ts';
@@ -131,7 +131,8 @@ function weigh(sorting: Sorting, part: ByteString, { by, isAlphabetic }: SortOpt
   const weight = by === null ? part : lookUp(sorting, by, part);
   sorting.work.spend(Math.max(part.length, weight?.length ?? 0) / weighedBytesPerVisit);
   if (isAlphabetic) return { part, weight };
-  const score = toDouble(weight ?? '', sorting.store.owner.rules);
+  const { rules } = sorting.store.owner;
+  const score = (rules.repliesAs72 ? toDoubleInRange : toDouble)(weight ?? '', rules);
   return {
     part,
     weight: score ?? refuseCommand("ERR One or more scores can't be converted into double"),

@@ -19,8 +19,10 @@ import {
   wholeKeys,
 } from '../../costs/element-estimates.ts';
 import { comparedElements, repeatedOptions } from '../../costs/size-estimates.ts';
+import { int64Min } from '../../numbers/integers.ts';
 import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
 import { bulkOrNull } from '../../replies/reply-forms.ts';
+import type { RuleSet } from '../../rule-sets.ts';
 import type { Store } from '../../store/store.ts';
 import { List } from '../../values/list.ts';
 import { announceRemoval, counting } from '../collections.ts';
@@ -92,15 +94,19 @@ function runLrem(store: Store, args: Args): Reply {
   );
 }
 
-function readLpos([, , ...words]: Args) {
+function readLpos([, , ...words]: Args, rules: RuleSet) {
   return readOptions(words, {
-    rank: (next) => rankOf(next()),
+    rank: (next) => rankOf(next(), rules),
     count: (next) => countOf(next(), "ERR COUNT can't be negative"),
     maxlen: (next) => countOf(next(), "ERR MAXLEN can't be negative"),
   });
 }
 
-function rankOf(text: ByteString): number {
+function rankOf(text: ByteString, { repliesAs72 }: RuleSet): number {
+  if (repliesAs72 && text === String(int64Min))
+    refuseCommand(
+      `ERR value is out of range, value must between ${int64Min + 1n} and ${-int64Min - 1n}`,
+    );
   return (
     numberOf(text) ||
     refuseCommand(
@@ -111,7 +117,7 @@ function rankOf(text: ByteString): number {
 }
 
 function runLpos(store: Store, args: Args): Reply {
-  const { rank = 1, count = null, maxlen: comparedMax } = readLpos(args);
+  const { rank = 1, count = null, maxlen: comparedMax } = readLpos(args, store.owner.rules);
   const [key = '', element = ''] = args;
   const list = store.read(key, List);
   const countMax = count === 0 ? Number.POSITIVE_INFINITY : (count ?? 1);

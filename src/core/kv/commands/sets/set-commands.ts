@@ -18,7 +18,7 @@ import type { Store } from '../../store/store.ts';
 import { MemberSet } from '../../values/member-set.ts';
 import { joinParts } from '../../values/sequence.ts';
 import { announceRemoval, counting, deleting } from '../collections.ts';
-import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.ts';
+import { elementScanCost, elementScanOptionsOf, scanReply } from '../scanning.ts';
 
 const { read, write, removal } = basesOf('set');
 
@@ -65,9 +65,12 @@ function runSrandMember(store: Store, [key = '', count, ...rest]: Args): Reply {
   return bulkOrNull(members[0]);
 }
 
-function runSscan(store: Store, [key = '', ...words]: Args): Reply {
-  const { cursor, count, matches } = scanOptionsOf(store, words);
-  const found = store.read(key, MemberSet)?.scan(cursor, count) ?? { members: [], next: 0 };
+function runSscan(store: Store, args: Args): Reply {
+  const { cursor, count, matches } = elementScanOptionsOf(store, args, MemberSet);
+  const found = store.read(args[0] ?? '', MemberSet)?.scan(cursor, count) ?? {
+    members: [],
+    next: 0,
+  };
   return scanReply(found.next, found.members.filter(matches));
 }
 

@@ -12,7 +12,7 @@ import type { Store } from '../../store/store.ts';
 import { joinEntries, withValue } from '../../values/dictionary.ts';
 import { MemberSet } from '../../values/member-set.ts';
 import { joinParts } from '../../values/sequence.ts';
-import { type Scored, SortedSet } from '../../values/sorted-set.ts';
+import { inScoreOrder, type Scored, SortedSet } from '../../values/sorted-set.ts';
 import { scoredReply } from './scored-reply.ts';
 
 type Aggregate = (a: number, b: number) => number;
@@ -48,11 +48,18 @@ const aggregates: ReadonlyMap<string, Aggregate> = new Map([
   // biome-ignore-end lint/complexity/useMathMinMax: see above
 ] as const);
 
-function readCombination([keyCount, ...rest]: Args, form: Form, rules: RuleSet): Combination {
+function readCombination(
+  [keyCount, ...rest]: Args,
+  form: Form,
+  rules: RuleSet,
+  store?: Store,
+): Combination {
   const count = numberOf(keyCount);
   if (count < 1) refuseCommand(`ERR at least 1 input key is needed for '${form.name}' command`);
   if (count > rest.length) refuseSyntax();
   const keys = rest.slice(0, count);
+  // Redis reports a key of the wrong type before a wrong option.
+  if (store && rules.repliesAs72) for (const key of keys) inputAt(store, key);
   const isWeighted = form.operation !== 'diff' && !form.isCounted;
   let countMax = Number.POSITIVE_INFINITY;
   const given = readOptions(rest.slice(count), {
@@ -73,9 +80,13 @@ function weightOf(text: ByteString, rules: RuleSet): number {
   return parseDouble(text, rules) ?? refuseCommand('ERR weight value is not a float');
 }
 
+function inputAt(store: Store, key: ByteString): MemberSet | SortedSet | undefined {
+  return store.readAny<MemberSet | SortedSet>(key, [MemberSet, SortedSet]);
+}
+
 function sourcesOf(store: Store, { keys, weights }: Combination): (Source | null)[] {
   return keys.map((key, at) => {
-    const set = store.readAny<MemberSet | SortedSet>(key, [MemberSet, SortedSet]);
+    const set = inputAt(store, key);
     return set ? { set, weight: weights[at] as number } : null;
   });
 }
@@ -174,8 +185,10 @@ function combineCommand(operation: SetOperation, which: string): CommandSpec {
       inScripts: ['thorough', 'tree', 'slow'],
     },
     run: (store, args) => {
-      const combination = readCombination(args, form, store.owner.rules);
-      const result = SortedSet.listed(combine(store, operation, combination));
+      const combination = readCombination(args, form, store.owner.rules, store);
+      const found = combine(store, operation, combination);
+      // A result that is not stored never becomes a listpack, and so keeps the sign of a zero.
+      const result = store.owner.rules.repliesAs72 ? inScoreOrder(found) : SortedSet.listed(found);
       return scoredReply(result, combination.hasScores, store.owner.rules);
     },
   };
@@ -201,7 +214,7 @@ function storeCommand(operation: SetOperation, since: string): CommandSpec {
     },
     run: (store, [to = '', ...args]) => {
       const result = SortedSet.of(
-        combine(store, operation, readCombination(args, form, store.owner.rules)),
+        combine(store, operation, readCombination(args, form, store.owner.rules, store)),
       );
       store.put(to, result);
       return integerReply(result.size);
@@ -230,10 +243,10 @@ export const sortedSetAlgebraCommands: readonly CommandSpec[] = [
       sizes: [longElementsOfKeys],
       inScripts: ['thorough', 'tree', 'slow'],
     },
-    check: checkBy((args, rules) => readCombination(args, counted, rules)),
+    check: checkBy((args, rules) => rules.repliesAs72 || readCombination(args, counted, rules)),
     run: (store, args) =>
       integerReply(
-        combine(store, 'inter', readCombination(args, counted, store.owner.rules)).length,
+        combine(store, 'inter', readCombination(args, counted, store.owner.rules, store)).length,
       ),
   },
 ];

@@ -12,14 +12,14 @@ import type { Args } from '../../arguments/arguments.ts';
 import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
 import { drawnCount } from '../../costs/element-estimates.ts';
 import { comparedArguments } from '../../costs/size-estimates.ts';
-import { formatDouble } from '../../numbers/doubles.ts';
+import { formatAllDigits, formatDouble } from '../../numbers/doubles.ts';
 import { wrongArity } from '../../replies/command-errors.ts';
 import { refuseSyntax } from '../../replies/refusal.ts';
 import { drawPositions, readDraw } from '../../store/random.ts';
 import type { Store } from '../../store/store.ts';
 import { SortedSet } from '../../values/sorted-set.ts';
 import { counting, deleting } from '../collections.ts';
-import { elementScanCost, scanOptionsOf, scanReply } from '../scanning.ts';
+import { elementScanCost, elementScanOptionsOf, scanReply } from '../scanning.ts';
 import { scoredReply, scoreReply } from './scored-reply.ts';
 
 const { read, removal } = basesOf('sorted-set');
@@ -56,13 +56,16 @@ function runZrandMember(store: Store, args: Args): Reply {
     : bulkReply(entries[0]?.key ?? '');
 }
 
-function runZscan(store: Store, [key = '', ...words]: Args): Reply {
-  const { cursor, count, matches } = scanOptionsOf(store, words);
-  const found = store.read(key, SortedSet)?.scan(cursor, count) ?? { entries: [], next: 0 };
+function runZscan(store: Store, args: Args): Reply {
+  const { cursor, count, matches } = elementScanOptionsOf(store, args, SortedSet);
+  const set = store.read(args[0] ?? '', SortedSet);
+  const found = set?.scan(cursor, count) ?? { entries: [], next: 0 };
   const entries = found.entries.filter((entry) => matches(entry.key));
+  // Only here, and only for a large set, Redis 7.2 still writes 17 digits.
+  const format = set?.encoding === 'skiplist' ? formatAllDigits : formatDouble;
   return scanReply(
     found.next,
-    entries.flatMap((entry) => [entry.key, formatDouble(entry.value, store.owner.rules)]),
+    entries.flatMap((entry) => [entry.key, format(entry.value, store.owner.rules)]),
   );
 }
 

@@ -33,6 +33,8 @@ import { idReply } from './entry-reply.ts';
 const { read, write, removal } = basesOf('stream');
 
 interface GroupCall {
+  /** The subcommand, as the client spelled it. */
+  readonly word: ByteString;
   readonly key: ByteString;
   readonly name: ByteString;
   readonly rest: Args;
@@ -173,15 +175,35 @@ export function meetConsumer(
     changeGroup(store, key, name, (group) => seeConsumer(store, group, consumer, nowMs));
 }
 
-function readGroupOptions(words: Args, mayCreate: boolean) {
-  const given = readOptions(words, {
-    mkstream: mayCreate,
-    entriesread: (next) => {
-      const count = integerOf(next());
-      if (count < -1n) refuseCommand('ERR value for ENTRIESREAD must be positive or -1');
-      return count < 0n ? null : count;
+function refuseForm(word: ByteString): never {
+  return refuseCommand(
+    `ERR unknown subcommand or wrong number of arguments for '${word}'. Try XGROUP HELP.`,
+  );
+}
+
+/** Refuses repeated options, which Redis notices by their number, after it has looked at the key. */
+function checkWordCount({ word, rest }: GroupCall, wordsMax: number, rules: RuleSet): void {
+  if (rules.repliesAs72 && rest.length > wordsMax) refuseForm(word);
+}
+
+function readGroupOptions(
+  { word, rest: [, ...words] }: GroupCall,
+  mayCreate: boolean,
+  rules: RuleSet,
+) {
+  const refuse = () => (rules.repliesAs72 ? refuseForm(word) : refuseSyntax());
+  const given = readOptions(
+    words,
+    {
+      mkstream: mayCreate,
+      entriesread: (next) => {
+        const count = integerOf(next());
+        if (count < -1n) refuseCommand('ERR value for ENTRIESREAD must be positive or -1');
+        return count < 0n ? null : count;
+      },
     },
-  });
+    refuse,
+  );
   return { isCreated: given.mkstream ?? false, entriesRead: given.entriesread ?? null };
 }
 
@@ -197,9 +219,12 @@ export function checkNewName({ owner }: Store, name: ByteString): void {
     refuseAtLimit(`ERR the name of a group or consumer may have at most ${nameBytesMax} bytes`);
 }
 
-function createGroup(store: Store, { key, name, rest: [id, ...words] }: GroupCall): Reply {
-  const { isCreated, entriesRead } = readGroupOptions(words, true);
+function createGroup(store: Store, call: GroupCall): Reply {
+  const { key, name } = call;
+  const [id] = call.rest;
+  const { isCreated, entriesRead } = readGroupOptions(call, true, store.owner.rules);
   const stream = isCreated ? store.read(key, Stream) : streamOf(store, key);
+  checkWordCount(call, 4, store.owner.rules);
   const lastId = id === '$' ? (stream?.lastId ?? 0n) : readId(id, store.owner.rules);
   if (stream?.group(name)) refuseCommand('BUSYGROUP Consumer Group name already exists');
   checkNewName(store, name);
@@ -212,9 +237,12 @@ function createGroup(store: Store, { key, name, rest: [id, ...words] }: GroupCal
   return okReply;
 }
 
-function setGroupId(store: Store, { key, name, rest: [id, ...words] }: GroupCall): Reply {
-  const { entriesRead } = readGroupOptions(words, false);
+function setGroupId(store: Store, call: GroupCall): Reply {
+  const { key, name } = call;
+  const [id] = call.rest;
+  const { entriesRead } = readGroupOptions(call, false, store.owner.rules);
   groupOf(store, key, name);
+  checkWordCount(call, 3, store.owner.rules);
   const lastId = id === '$' ? streamOf(store, key).lastId : readIdOrEnd(id, store.owner.rules);
   changeGroup(store, key, name, (group) => {
     group.lastId = lastId;
@@ -226,7 +254,7 @@ function setGroupId(store: Store, { key, name, rest: [id, ...words] }: GroupCall
 function runXgroup(store: Store, [word = '', ...args]: Args, nowMs: number): Reply {
   const [key = '', name = '', ...rest] = args;
   const { run } = assertPresent(subcommands[word.toLowerCase()], 'an unchecked subcommand');
-  return run(store, { key, name, rest, nowMs });
+  return run(store, { word, key, name, rest, nowMs });
 }
 
 function runXack(store: Store, [key = '', name = '', ...words]: Args): Reply {

@@ -18,7 +18,7 @@ import { advance } from '../../values/group-lag.ts';
 import { Stream } from '../../values/stream.ts';
 import { formatId, idMax, readId } from '../../values/stream-id.ts';
 import type { StreamEntry } from '../../values/stream-node.ts';
-import { waitReply } from '../waiting.ts';
+import { checkTimeout, waitReply } from '../waiting.ts';
 import { readableEntries } from './entry-estimates.ts';
 import { entryReply, idReply } from './entry-reply.ts';
 import { fieldsRead } from './field-estimates.ts';
@@ -37,6 +37,7 @@ function streamsReply(found: readonly (readonly [key: ByteString, entries: Reply
 
 function runXread(store: Store, args: Args): Reply {
   const { countMax, sources, timeoutMs } = readReading(args, false, store.owner.rules);
+  checkTimeout(timeoutMs, store.owner.rules);
   const positions = sources.map(({ key, from }) => ({ key, after: positionOf(store, key, from) }));
   const found: [ByteString, Reply][] = [];
   for (const { key, after } of positions) {
@@ -65,6 +66,7 @@ function positionOf(store: Store, key: ByteString, from: ByteString): bigint {
 
 function runXreadGroup(store: Store, args: Args, nowMs: number): Reply {
   const reading = readReading(args, true, store.owner.rules);
+  checkTimeout(reading.timeoutMs, store.owner.rules);
   const { name = '', consumer = '' } = reading.group ?? {};
   for (const { key, from } of reading.sources) checkGroupSource(store, key, name, from);
   if (reading.sources.some(({ key }) => !store.read(key, Stream)?.group(name)?.consumer(consumer)))

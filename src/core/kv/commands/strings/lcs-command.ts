@@ -47,8 +47,8 @@ function readLcs(words: Args, rules: RuleSet) {
     withmatchlen: true,
     minmatchlen: (next) => {
       const digits = next();
-      // Redis refuses leading zeros here, but a logged script or transaction with them must replay as it ran.
-      if (/^-?[0-9]{1,15}$/.test(digits)) return Number(digits);
+      // Earlier rule sets accept leading zeros.
+      if (!rules.repliesAs72 && /^-?[0-9]{1,15}$/.test(digits)) return Number(digits);
       return rules.readsNumbersAsC ? numberOf(digits) : refuseCommand(notAnInteger);
     },
   });
@@ -123,9 +123,12 @@ export const lcsCommand: CommandSpec = {
     scriptSteps: (_store, _args, usualSteps) => usualSteps ** 2,
   },
   run: (store, [one = '', other = '', ...words]) => {
-    const options = readLcs(words, store.owner.rules);
     const [a, b] = [textOf(store.value(one) ?? ''), textOf(store.value(other) ?? '')];
-    if (a === undefined || b === undefined) return notStrings;
+    const areStrings = a !== undefined && b !== undefined;
+    // Redis reports a key of the wrong type before a wrong option.
+    if (!areStrings && store.owner.rules.repliesAs72) return notStrings;
+    const options = readLcs(words, store.owner.rules);
+    if (!areStrings) return notStrings;
     if ((a.length + 1) * (b.length + 1) > cellsMax) return tooLong;
     const lengths = prefixLengths(a, b);
     const length = lengths.at(-1) as number;
