@@ -169,7 +169,7 @@ test('ACL GETUSER, LIST and DRYRUN show the rules that ACL SETUSER has set', asy
     ['acl dryrun nobody get k', "-ERR User 'nobody' not found"],
   );
   assert.deepEqual(fieldsOf(await client.ask('acl getuser eve')), {
-    flags: ['on'],
+    flags: ['on', 'sanitize-payload'],
     passwords: [hashOf('two')],
     commands: '-@all +get +publish',
     keys: '~k*',
