@@ -187,7 +187,7 @@ const features = {
   awkward: {
     writes: (p) => [
       ['acl', 'setuser', `${p}-app`, 'on', '>pw', '(~cache:(eu):* +get)', '(&a) +get|))'],
-      ['acl', 'setuser', `(${p}`, 'on', '>pw', '~a)b', '%R~(\u00ff', '&(', '+get|\t', '-set|a b'],
+      ['acl', 'setuser', `(${p}`, 'on', '>pw', '~a)b', '%R~(\u00ff', '&(', '+get|\t', '+set|a b'],
       ['acl', 'setuser', `${p}-narrow`, 'on', '>pw', '+get|x ~* nopass +@all'],
     ],
     probes: (p) => ({

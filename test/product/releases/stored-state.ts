@@ -79,13 +79,19 @@ export async function readState(
     const replies = await withConnection(port, (ask) =>
       Promise.all(commands.map((words) => ask(...words))),
     );
-    answered[name] = [commands, replies.at(-1)];
+    answered[name] = [commands, withoutDefaultFlag(replies.at(-1))];
   }
   return withConnection(port, async (ask) => {
     const { voters } = await raftStatus(ask);
     const databases = await readDatabases(ask, candidates);
     return { voters: [...(voters as string[])].sort(), probes: answered, databases };
   });
+}
+
+/** Builds up to 0.7.0 do not show the flag `sanitize-payload` in ACL LIST. */
+function withoutDefaultFlag(reply: unknown): unknown {
+  if (Array.isArray(reply)) return reply.map(withoutDefaultFlag);
+  return typeof reply === 'string' ? reply.replace(' sanitize-payload ', ' ') : reply;
 }
 
 export async function raftStatus(ask: Ask): Promise<Record<string, unknown>> {
