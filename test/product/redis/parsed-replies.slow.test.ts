@@ -133,7 +133,8 @@ for (const place of ['leader', ...followerModes]) {
     const { ours, theirs } = await connectBoth(t, place);
     for (const protocol of ['2', '3']) {
       const start = wordsIn(`hello ${protocol}, acl log reset, auth nobody x, auth default x`);
-      for (const peer of [ours, theirs]) await peer.ask(start);
+      // Redis 7.2 drops the error of a failed AUTH if an earlier reply is still unsent, so this is no pipeline.
+      for (const words of start) await Promise.all([ours.ask([words]), theirs.ask([words])]);
       // Compare the replies that omit fields only in RESP3. RESP2 sends a map as a flat array, in which a missing field
       // would shift all later ones.
       for (const words of protocol === '2' ? complete : [...complete, ...partial]) {
