@@ -79,7 +79,7 @@ export async function readState(
     const replies = await withConnection(port, (ask) =>
       Promise.all(commands.map((words) => ask(...words))),
     );
-    answered[name] = [commands, withoutDefaultFlag(replies.at(-1))];
+    answered[name] = [commands, inOldWording(replies.at(-1))];
   }
   return withConnection(port, async (ask) => {
     const { voters } = await raftStatus(ask);
@@ -88,10 +88,11 @@ export async function readState(
   });
 }
 
-/** Builds up to 0.7.0 do not show the flag `sanitize-payload` in ACL LIST. */
-function withoutDefaultFlag(reply: unknown): unknown {
-  if (Array.isArray(reply)) return reply.map(withoutDefaultFlag);
-  return typeof reply === 'string' ? reply.replace(' sanitize-payload ', ' ') : reply;
+/** Builds up to 0.7.0 lack the flag `sanitize-payload` in ACL LIST, and do not name the user in ACL DRYRUN. */
+function inOldWording(reply: unknown): unknown {
+  if (Array.isArray(reply)) return reply.map(inOldWording);
+  if (typeof reply !== 'string') return reply;
+  return reply.replace(' sanitize-payload ', ' ').replace(/^User \S+ has no /, 'This user has no ');
 }
 
 export async function raftStatus(ask: Ask): Promise<Record<string, unknown>> {
