@@ -85,7 +85,11 @@ test('a stream keeps the same entries in the same number of nodes as in Redis', 
     await redis.ask([['del', 's']]);
     let machine = newMachine();
     for (const changes of commandsOf(drawn)) {
-      if (changes.length === 0) machine = restore(slicesOf(machine.beginSnapshot(), 9999));
+      if (changes.length === 0) {
+        const digest = machine.digest();
+        machine = restore(slicesOf(machine.beginSnapshot(), 9999));
+        assert.equal(machine.digest(), digest);
+      }
       const commands = [...changes, ['xinfo', 'stream', 's']];
       const ours = commands.map((words) => encodeReply(run(machine, words), 2));
       const theirs = (await redis.ask(commands)).map(sentText);

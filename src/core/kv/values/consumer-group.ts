@@ -149,9 +149,10 @@ export class ConsumerGroup {
 
   /** Returns whether the entry was pending. */
   acknowledge(id: bigint): boolean {
-    const pending = this.find(id);
-    if (!pending) return false;
-    this.#pending.remove(this.#pending.countBefore((other) => other.id < id));
+    const position = this.#pending.countBefore((other) => other.id < id);
+    const pending = this.#pending.at(position);
+    if (pending?.id !== id) return false;
+    this.#pending.remove(position);
     this.#pendingDigest = (this.#pendingDigest - digestOfPending(pending)) | 0;
     this.#disown(pending);
     return true;

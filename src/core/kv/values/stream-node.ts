@@ -120,7 +120,7 @@ function entryBytes(entry: StreamEntry, firstId: bigint, hasSameNames: boolean):
 }
 
 function differenceBytes(part: bigint, first: bigint): number {
-  return integerBytes(Number(BigInt.asIntN(64, part - first)));
+  return part === first ? tinyIntegerBytes : integerBytes(Number(BigInt.asIntN(64, part - first)));
 }
 
 function elementBytes(text: ByteString): number {

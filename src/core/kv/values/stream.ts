@@ -1,9 +1,10 @@
 /** A stream: entries in the order of their IDs, and the groups that consume them. */
 
 import type { ByteString } from '../../base/index.ts';
-import { combine, digestOf, digestOfBigInt, keyTerm } from '../hashing/digest.ts';
+import { digestOf, digestOfBigInt, keyTerm } from '../hashing/digest.ts';
 import { bytesOfPart, Collection } from './collection.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
+import { added, type EntryTotals, noEntries, totalsOf } from './entry-totals.ts';
 import { Named } from './named.ts';
 import { loadPart, savedParts } from './saved-stream.ts';
 import { Sequence } from './sequence.ts';
@@ -17,28 +18,6 @@ import {
   type StreamNode,
 } from './stream-node.ts';
 import { StreamNodes } from './stream-nodes.ts';
-
-const entryBytes = 80;
-
-function bytesOf({ fields }: StreamEntry): number {
-  let bytes = entryBytes;
-  for (let at = 0; at < fields.length; at += 1) bytes += bytesOfPart(fields[at] as ByteString);
-  return bytes;
-}
-
-/** In running time estimates, a stream entry costs extra for each field name or value beyond this many. */
-const narrowFieldsMax = 16;
-
-export function wideFieldsOf({ fields }: StreamEntry): number {
-  return Math.max(0, fields.length - narrowFieldsMax);
-}
-
-function digestOfEntry({ fields }: StreamEntry, idDigest: number): number {
-  let digest = idDigest;
-  for (let at = 0; at < fields.length; at += 1)
-    digest = combine(digest, digestOf(fields[at] as ByteString));
-  return digest;
-}
 
 const zeroIdDigest = digestOfBigInt(0n);
 
@@ -96,7 +75,7 @@ export class Stream extends Collection {
     return this.#addedCount;
   }
 
-  /** For running time estimates: the total of field names and values after each entry's first `narrowFieldsMax`. */
+  /** For running time estimates: the total of field names and values after each entry's first few (`wideFieldsOf`). */
   get wideFields(): number {
     return this.#wideFields;
   }
@@ -144,17 +123,18 @@ export class Stream extends Collection {
 
   /** Adds an entry, whose ID must be higher than the last one. */
   append(entry: StreamEntry, recordsNode: boolean): void {
-    if (recordsNode) this.#changeNodes((nodes) => nodes.append(entry));
     this.#entries.insert(this.size, entry);
     this.#setLastId(entry.id);
     this.#addedCount += 1n;
-    this.#wideFields += wideFieldsOf(entry);
-    this.changed(bytesOf(entry), digestOfEntry(entry, this.#lastIdDigest));
+    const totals = totalsOf(entry, this.#lastIdDigest);
+    this.#count(totals, 1);
+    if (recordsNode) this.#changeNodes((nodes) => nodes.append(entry, totals));
   }
 
   /** Adds a node from a snapshot, after all entries. Returns false if there are too few entries for it. */
   restoreNode(node: StreamNode): boolean {
-    this.#changeNodes((nodes) => nodes.push(node));
+    const totals = this.#totalsAt(this.countBefore(node.firstId), node.size);
+    this.#changeNodes((nodes) => nodes.push(node, totals));
     return this.#olderCount >= 0;
   }
 
@@ -179,19 +159,26 @@ export class Stream extends Collection {
 
   /** Deletes the entry with this ID, and returns whether it existed. */
   delete(id: bigint): boolean {
-    if (!this.find(id)) return false;
     const position = this.countBefore(id);
-    if (position >= this.#olderCount) this.#changeNodes((nodes) => nodes.delete(id));
-    this.#remove(position, 1);
+    const entry = this.#entries.at(position);
+    if (entry?.id !== id) return false;
+    const totals = totalsOf(entry);
+    if (position >= this.#olderCount) this.#changeNodes((nodes) => nodes.delete(id, totals));
+    this.#remove(position, 1, totals);
     if (id > this.#deletedIdMax) this.#deletedIdMax = id;
     return true;
   }
 
   /** Removes the oldest entries. `keptId` is the lowest ID that the trim has to keep, if it goes by IDs. */
   removeFirst(count: number, keptId: bigint): void {
-    const recordedCount = count - this.#olderCount;
-    if (recordedCount >= 0) this.#changeNodes((nodes) => nodes.removeFirst(recordedCount, keptId));
-    if (count > 0) this.#remove(0, count);
+    const olderCount = this.#olderCount;
+    let totals = this.#totalsAt(0, Math.min(count, olderCount));
+    if (count >= olderCount)
+      this.#changeNodes((nodes) => {
+        const totalsOfLast = (last: number) => this.#totalsAt(count - last, last);
+        totals = added(totals, nodes.removeFirst(count - olderCount, keptId, totalsOfLast));
+      });
+    if (count > 0) this.#remove(0, count, totals);
   }
 
   /** Returns the node whose first remaining entry is at `position`, which must exist. An inferred one has no `lastId`. */
@@ -299,13 +286,20 @@ export class Stream extends Collection {
       this.changed(nodes.usedBytes - usedBytes, nodes.digest - digest);
   }
 
-  #remove(position: number, count: number): void {
+  #totalsAt(position: number, count: number): EntryTotals {
+    const entries = this.#entries.slice(position, position + count);
+    return entries.reduce((sum, entry) => added(sum, totalsOf(entry)), noEntries);
+  }
+
+  #count({ usedBytes, digest, wideFields }: EntryTotals, sign: 1 | -1): void {
+    this.changed(sign * usedBytes, sign * digest);
+    this.#wideFields += sign * wideFields;
+  }
+
+  #remove(position: number, count: number, totals: EntryTotals): void {
     // The entry just after the first node matters too, because its successor may fit where it did not.
     if (position <= (this.#firstInferred?.size ?? 0)) this.#firstInferred = null;
-    for (const entry of this.#entries.slice(position, position + count)) {
-      this.changed(-bytesOf(entry), -digestOfEntry(entry, digestOfBigInt(entry.id)));
-      this.#wideFields -= wideFieldsOf(entry);
-    }
+    this.#count(totals, -1);
     this.#entries.remove(position, count);
   }
 }

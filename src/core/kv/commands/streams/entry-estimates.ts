@@ -17,9 +17,9 @@ export const attemptsPerEntry = 10;
 export const autoClaimedDefault = 100;
 
 /** Returns how many entries XADD or XTRIM may trim. Parsing stops at the first non-option, XADD's entry ID. */
-function trimmed(stream: Stream, [, ...words]: Args, { owner }: Store): number {
+function trimmed(stream: Stream, words: Args, { owner }: Store): number {
   const reader = new TrimmingReader(owner.rules);
-  for (let at = 0, taken = 1; taken > 0; at += taken) {
+  for (let at = 1, taken = 1; taken > 0; at += taken) {
     const isOther = words[at]?.toLowerCase() === 'nomkstream';
     taken = isOther ? 1 : reader.take(words, at);
   }

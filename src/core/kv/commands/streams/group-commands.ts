@@ -292,11 +292,14 @@ function runXpending(store: Store, args: Args, nowMs: number): Reply {
   const consumer = range.consumer === undefined ? undefined : group.consumer(range.consumer);
   if (range.consumer !== undefined && !consumer) return arrayReply([]);
   const found: Reply[] = [];
-  for (const { id, consumer: owner, ...pending } of group.pendingFrom(range.start, consumer)) {
+  for (const { id, consumer: owner, deliveredMs, deliveries } of group.pendingFrom(
+    range.start,
+    consumer,
+  )) {
     if (id > range.end || found.length >= range.countMax) break;
-    const idleMs = Math.max(0, nowMs - pending.deliveredMs);
+    const idleMs = Math.max(0, nowMs - deliveredMs);
     if (idleMs < range.idleMsMin) continue;
-    const counts = [integerReply(idleMs), integerReply(pending.deliveries)];
+    const counts = [integerReply(idleMs), integerReply(deliveries)];
     found.push(arrayReply([idReply(id), bulkReply(owner), ...counts]));
   }
   return arrayReply(found);

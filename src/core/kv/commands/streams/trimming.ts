@@ -104,6 +104,8 @@ export function trim(stream: Stream, trimming: Trimming, rules: RuleSet): number
   if (kind === 'maxlen' && stream.size <= bound) return 0;
   const keptId = kind === 'minid' ? bound : idMax + 1n;
   const countMax = trimmedMax(stream, trimming, rules);
+  // Most capped calls of XADD end here.
+  if (countMax === 0 && !stream.hasEmptyNode) return 0;
   const isMeasured = isApproximate && rules.measuresStreamNodes;
   const count = isMeasured ? inWholeNodes(stream, countMax, keptId) : countMax;
   stream.removeFirst(count, keptId);
