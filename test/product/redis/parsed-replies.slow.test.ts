@@ -17,7 +17,7 @@ import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources
 import { steadyTiming } from '../../helpers/timing.ts';
 import { missing } from '../../helpers/tools.ts';
 import { RedisPeer } from './peers.ts';
-import { itemsOf, type ReplyTree } from './reply-text.ts';
+import { itemsOf, type ReplyTree, replyText } from './reply-text.ts';
 
 type Words = readonly string[];
 
@@ -231,3 +231,30 @@ for (const mode of followerModes.filter((each) => each !== 'proxy')) {
     assert.ok(calls.filter((_, at) => isServed(at)).length > 150, 'the replica serves too little');
   });
 }
+
+test('COMMAND GETKEYS names the same keys as in Redis, also for invalid calls', {
+  skip,
+}, async (t) => {
+  const { ours, theirs } = await connectBoth(t, 'leader');
+  const generator = new CommandGenerator(new Prng(1));
+  const valid = [...formsByName.keys()]
+    .filter((name) => findCommand(name)?.since !== undefined)
+    .flatMap((name) => Array.from({ length: 8 }, () => generator.draw(name)));
+  const invalid = valid.flatMap((words) =>
+    [1, 2].flatMap((at) => ['0', '-1', 'x', '99'].map((count) => words.toSpliced(at, 1, count))),
+  );
+  const stores = wordsIn('sort k store a store b, sort k store a store b x');
+  const calls = [...valid, ...invalid, ...stores]
+    // Redis finds no key in a PFMERGE without sources, and counts the keys by the first digits of a word such as `2.5`.
+    .filter((words) => !/^pfmerge \S*$|^\S+ (\S+ )?[\s+]*\d+[^\d ]/s.test(words.join(' ')))
+    .map((words) => ['command', 'getkeys', ...words]);
+  const [own, other] = [await ours.ask(calls), await theirs.ask(calls)];
+  const differing = calls
+    .map((words, at) => [
+      words.join(' '),
+      own[at] && replyText(own[at]),
+      other[at] && replyText(other[at]),
+    ])
+    .filter(([, one, another]) => one !== another);
+  assert.deepEqual(differing, []);
+});

@@ -29,10 +29,12 @@ import {
   simpleReply,
 } from '../../../core/kv/index.ts';
 import { namesMax } from '../server-limits.ts';
+import { parseInteger } from './integers.ts';
 import type { Args, CommandTable, NodeCommand } from './server-command.ts';
 import { findCalled } from './subcommands.ts';
 
 const noKeys = errorReply('ERR The command has no key arguments');
+const invalidCall = errorReply('ERR Invalid arguments specified for command');
 const tooManyNames = errorReply(`ERR too many names: at most ${namesMax} are allowed`);
 
 /** The `since` version reported for commands that Redis does not have. */
@@ -205,12 +207,19 @@ export class CommandDocs {
   #findKeys([name = '', ...args]: Args, show: (key: KeyAccess) => Reply) {
     const command = findCalled(this.#table, name, args);
     if (!command || command.internalTo) return errorReply('ERR Invalid command specified');
-    if (!command.keys && !command.findKeys) return noKeys;
-    if (!hasRightArity(command.arity, args.length))
+    const subcommand = this.#byName.get(`${command.name}|${args[0]?.toLowerCase()}`);
+    if (subcommand ? !subcommand.keys : !command.keys && !command.findKeys) return noKeys;
+    if (!hasRightArity((subcommand ?? command).arity, args.length))
       return errorReply('ERR Invalid number of arguments specified for command');
-    const keys = keysOf(command, args);
-    // COMMAND GETKEYS fails for a command without keys, except for scripts such as EVAL, whose keys are optional.
-    return keys.length > 0 || command.group === 'scripting' ? arrayReply(keys.map(show)) : noKeys;
+    const countAt = command.keys?.countAt;
+    const count = countAt === undefined ? null : parseInteger(args[countAt - 1] ?? '');
+    const isMiscounted =
+      countAt !== undefined && !(count && count > 0 && countAt + count <= args.length);
+    const keys = isMiscounted ? [] : keysOf(command, args);
+    // Only the keys of a script, as in EVAL, are optional.
+    return keys.length > 0 || command.group === 'scripting'
+      ? arrayReply(keys.map(show))
+      : invalidCall;
   }
 
   #docs(names: Args): Reply {

@@ -68,6 +68,13 @@ function readSort([, ...words]: Args, isReadOnly: boolean): SortOptions {
   return { isDescending, isAlphabetic, offset: Math.max(0, offset), count, by, shown, storedIn };
 }
 
+/** Returns the key after STORE. For an invalid call, which stores nothing, it is the word after the last `store`. */
+function destinationOf(args: Args): ByteString | null {
+  const options = unlessRefused(() => readSort(args, false));
+  if (options) return options.storedIn;
+  return args.findLast((_, at) => at > 1 && args[at - 1]?.toLowerCase() === 'store') ?? null;
+}
+
 function collectionAt(store: Store, key: ByteString): List | MemberSet | SortedSet | undefined {
   return store.readAny<List | MemberSet | SortedSet>(key, [List, MemberSet, SortedSet]);
 }
@@ -217,8 +224,10 @@ export const sortCommands: readonly CommandSpec[] = [
     since: '1.0.0',
     summary:
       'Orders a list, set or sorted set by its elements or by other keys. Counts as a write, because it can STORE the result.',
-    findKeys: (args) =>
-      [args[0] ?? '', readSort(args, false).storedIn].filter((key) => key !== null),
+    findKeys: (args, rules) => {
+      const storedIn = rules.repliesAs72 ? destinationOf(args) : readSort(args, false).storedIn;
+      return [args[0] ?? '', storedIn].filter((key) => key !== null);
+    },
     access: ['RO access', 'OW update'],
     event: 'sortstore',
     cost: { ...common.cost, multiplies: true },
