@@ -37,7 +37,7 @@ export class ArgumentReader {
   number(args: Values, at: number): number {
     const value = args[at - 1];
     if (typeof value === 'number') return value;
-    return toNumber(this.interpreter.meter, value) ?? this.#failType(args, at, 'number');
+    return toNumber(this.interpreter, value) ?? this.#failType(args, at, 'number');
   }
 
   /** Returns the argument truncated to a 64-bit integer. */

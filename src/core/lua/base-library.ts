@@ -2,10 +2,11 @@
 
 import type { ByteString } from '../base/index.ts';
 import type { ArgumentReader } from './arguments.ts';
+import { beforeNul } from './c-text.ts';
 import type { Interpreter } from './interpreter.ts';
 import { LuaError } from './lua-error.ts';
 import type { Meter } from './meter.ts';
-import { trimSpaces } from './numbers.ts';
+import { showNumber, trimSpaces } from './numbers.ts';
 import { isSame, rawSet, toNumber, toText } from './operators.ts';
 import { Table } from './table.ts';
 import { isTrue, type LuaTable, type LuaValue, luaTypeOf } from './values.ts';
@@ -136,10 +137,16 @@ function messageOf(meter: Meter, error: LuaValue): LuaValue {
 function show(interpreter: Interpreter, value: LuaValue): LuaValue {
   const handler = interpreter.metamethod(value, '__tostring');
   if (handler !== undefined) return interpreter.call(handler, [value])[0];
-  if (value === undefined) return 'nil';
-  if (typeof value !== 'object') return toText(interpreter.meter, value) ?? String(value);
+  if (typeof value !== 'object') return toText(interpreter.meter, value) ?? showValue(value);
   interpreter.meter.surcharge(addressSteps);
-  return `${luaTypeOf(value)}: ${addressOf(value.id)}`;
+  return showValue(value);
+}
+
+/** Returns what `tostring` does for a value without a metatable, and charges nothing. */
+export function showValue(value: LuaValue): ByteString {
+  if (value === undefined) return 'nil';
+  if (typeof value === 'object') return `${luaTypeOf(value)}: ${addressOf(value.id)}`;
+  return typeof value === 'number' ? showNumber(value) : String(value);
 }
 
 const addressSteps = 16;
@@ -152,12 +159,12 @@ function addressOf(id: number): ByteString {
 function convert(interpreter: Interpreter, check: ArgumentReader, args: LuaValue[]): LuaValue {
   const base = check.optionalInt(args, 2, 10);
   if (base === 10) {
-    return toNumber(interpreter.meter, check.any(args, 1));
+    return toNumber(interpreter, check.any(args, 1));
   }
   const text = check.text(args, 1);
   if (base < 2 || base > 36) throw check.error(2, 'base out of range');
   interpreter.meter.spendSteps(text.length * digitSteps);
-  return parseDigits(text, base);
+  return parseDigits(interpreter.isExact ? beforeNul(text) : text, base);
 }
 
 /** Parses as C's strtoul does: a sign, a prefix 0x for base 16, digits, and then nothing but spaces. */

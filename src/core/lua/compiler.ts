@@ -3,6 +3,7 @@
 import { type ByteString, unreachable } from '../base/index.ts';
 import { type CompilerContext, ExpressionCompiler, Label, localOf } from './expression-compiler.ts';
 import { otherFrame } from './interpreter.ts';
+import { Lexer } from './lexer.ts';
 import { setIndex, toNumber } from './operators.ts';
 import { parse } from './parser.ts';
 import { type Read, type ReadList, readAfter, type Save } from './reads.ts';
@@ -37,7 +38,8 @@ import {
  * @throws {LuaError} on a syntax error
  */
 export function compile(context: CompilerContext, source: ByteString, depth = 0): Prototype {
-  return new FunctionCompiler(context, parse(source, context.chunk, depth)).compile();
+  const lexer = new Lexer(source, context.chunk, context.interpreter.isExact);
+  return new FunctionCompiler(context, parse(lexer, depth)).compile();
 }
 
 type StatementOf<Type extends Statement['type']> = Extract<Statement, { readonly type: Type }>;
@@ -370,7 +372,7 @@ class FunctionCompiler extends ExpressionCompiler {
   }
 
   #loopNumber(value: LuaValue, at: number, line: number): number {
-    const number = toNumber(this.interpreter.meter, value);
+    const number = toNumber(this.interpreter, value);
     if (number !== undefined) return number;
     throw this.interpreter.errorAt(
       { line, names: [] },

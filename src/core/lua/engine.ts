@@ -21,15 +21,16 @@ import type { CompilerHost } from './expression-compiler.ts';
 import { Interpreter } from './interpreter.ts';
 import { JsonDecoder } from './json-decoder.ts';
 import { JsonEncoder } from './json-encoder.ts';
-import { defaultJsonOptions, jsonSettings } from './json-options.ts';
+import { defaultJsonOptions, type JsonOptions, jsonSettings } from './json-options.ts';
 import {
   compiledBytesPerByte,
   compileStepsPerByte,
   coroutineLibrary,
   loadFunctions,
+  sourceBytesMax,
 } from './load-library.ts';
 import { mathLibrary } from './math-library.ts';
-import { defaultLimits, type ScriptLimits } from './meter.ts';
+import { defaultLimits, ScriptLimitError, type ScriptLimits } from './meter.ts';
 import { msgpackLibrary } from './msgpack-library.ts';
 import { Random } from './random.ts';
 import { stringLibrary } from './string-library.ts';
@@ -56,11 +57,26 @@ interface RunOptions {
   readonly limits?: ScriptLimits;
 }
 
+interface EngineOptions {
+  /** See `CompilerHost.hasExactOperands`. */
+  readonly hasExactOperands?: boolean;
+  /** See `Interpreter.isExact`. */
+  readonly isExact?: boolean;
+  /** Whether to leave out all standard globals. Strings keep their methods. */
+  readonly isBare?: boolean;
+}
+
+const msgpackNames = { _NAME: 'cmsgpack', _VERSION: 'lua-cmsgpack 0.4.0' };
+
+/** What `cjson.new` charges for its functions, against a script's step limit and its memory limit. */
+const newJsonSteps = 2000;
+const newJsonBytes = 2048;
+
 type Constants = Readonly<Record<string, LuaValue>>;
 
 export class Engine {
-  readonly interpreter = new Interpreter();
-  readonly check = new ArgumentReader(this.interpreter);
+  readonly interpreter: Interpreter;
+  readonly check: ArgumentReader;
   readonly #globals: LuaTable;
   /** These mirror KEYS and ARGV in `#globals`, so that compiled code reads them without a lookup. */
   readonly #keys = new SharedCell(undefined);
@@ -72,21 +88,38 @@ export class Engine {
   /** `extend` returns extra Lua libraries, such as `redis`, keyed by their global names. */
   constructor(
     extend: (engine: Engine) => Readonly<Record<string, LuaTable>> = () => ({}),
-    hasExactOperands = true,
+    { hasExactOperands = true, isExact = true, isBare = false }: EngineOptions = {},
   ) {
-    const { interpreter, check } = this;
+    const interpreter = new Interpreter(isExact);
+    const check = new ArgumentReader(interpreter);
+    this.interpreter = interpreter;
+    this.check = check;
     interpreter.meter.begin(defaultLimits);
-    const globals = this.library(baseLibrary(interpreter, check));
+    const globals = this.library(isBare ? {} : baseLibrary(interpreter, check));
     this.#globals = globals;
     const changingGlobals = new Map([
       ['KEYS', this.#keys],
       ['ARGV', this.#args],
     ]);
     this.#host = { interpreter, globals, changingGlobals, hasExactOperands };
-    this.#define(globals, loadFunctions(this.#host, check));
+    if (!isBare) this.#define(globals, loadFunctions(this.#host, check));
     const string = this.library(stringLibrary(interpreter, check));
-    const libraries = {
-      string,
+    const standard = isBare ? {} : { string, ...this.#otherLibraries() };
+    const own = isBare ? {} : { _G: globals, _VERSION: 'Lua 5.1' };
+    for (const [name, value] of Object.entries({ ...standard, ...extend(this), ...own }))
+      globals.set(name, value);
+    for (const name of changingGlobals.keys()) globals.set(name, interpreter.newTable());
+    globals.metatable = this.strictMetatable();
+    interpreter.stringMetatable = interpreter.newTable();
+    interpreter.stringMetatable.set('__index', string);
+    protect(interpreter.stringMetatable);
+    protect(globals);
+    interpreter.meter.fixIds();
+  }
+
+  #otherLibraries(): Readonly<Record<string, LuaTable>> {
+    const { interpreter, check } = this;
+    return {
       table: this.library(tableLibrary(interpreter, check)),
       math: this.library(mathLibrary(interpreter, check, this.#random), {
         pi: Math.PI,
@@ -95,20 +128,17 @@ export class Engine {
       coroutine: this.library(coroutineLibrary(interpreter, check)),
       bit: this.library(bitLibrary(check)),
       struct: this.library(structLibrary(interpreter, check)),
-      cjson: this.#json(),
-      cmsgpack: this.library(msgpackLibrary(interpreter, check)),
-      ...extend(this),
+      cjson: this.#json(this.#jsonOptions),
+      cmsgpack: this.library(
+        msgpackLibrary(interpreter, check),
+        interpreter.isExact ? msgpackNames : {},
+      ),
     };
-    for (const [name, library] of Object.entries(libraries)) globals.set(name, library);
-    globals.set('_G', globals);
-    globals.set('_VERSION', 'Lua 5.1');
-    for (const name of changingGlobals.keys()) globals.set(name, interpreter.newTable());
-    globals.metatable = this.library({ __index: (args) => this.#failGlobal(args) });
-    interpreter.stringMetatable = interpreter.newTable();
-    interpreter.stringMetatable.set('__index', string);
-    protect(interpreter.stringMetatable);
-    protect(globals);
-    interpreter.meter.fixIds();
+  }
+
+  /** Returns a metatable that makes it an error to read a missing field, as for the globals. */
+  strictMetatable(): LuaTable {
+    return this.library({ __index: (args) => this.#failGlobal(args) });
   }
 
   library(functions: Library, constants: Constants = {}): LuaTable {
@@ -126,6 +156,8 @@ export class Engine {
   compile(text: ByteString, source: ByteString): Prototype {
     const { interpreter } = this;
     this.reset();
+    if (interpreter.isExact && text.length > sourceBytesMax)
+      throw new ScriptLimitError(`the Lua code is longer than ${sourceBytesMax} bytes`);
     interpreter.meter.spendSteps(text.length * compileStepsPerByte);
     interpreter.meter.spendBytes(text.length * compiledBytesPerByte);
     return compile({ ...this.#host, chunk: new Chunk(source) }, text);
@@ -174,9 +206,8 @@ export class Engine {
     }
   }
 
-  #json(): LuaTable {
+  #json(options: JsonOptions): LuaTable {
     const { interpreter, check } = this;
-    const options = this.#jsonOptions;
     const single = (args: LuaValue[]) => {
       if (args.length !== 1) throw check.error(1, 'expected 1 argument');
     };
@@ -191,11 +222,22 @@ export class Engine {
         const decoder = new JsonDecoder(interpreter, options, check.text(args, 1));
         return [interpreter.meter.keeping(() => decoder.decode())];
       },
+      ...(interpreter.isExact && { new: () => [this.#newJson()] }),
     };
     return this.library(functions, { null: nullPointer, _NAME: 'cjson', _VERSION: '2.1.0' });
   }
 
+  #newJson(): LuaTable {
+    this.interpreter.meter.spendSteps(newJsonSteps);
+    this.interpreter.meter.spendBytes(newJsonBytes);
+    return this.#json({ ...defaultJsonOptions });
+  }
+
   #failGlobal(args: LuaValue[]): never {
+    if (this.interpreter.isExact && typeof args[1] !== 'string' && typeof args[1] !== 'number')
+      throw this.interpreter.errorInCall(
+        'Second argument to luaProtectedTableError must be a string or number',
+      );
     const name = this.check.text(args, 2);
     const what = `Script attempted to access nonexistent global variable '${name}'`;
     throw this.interpreter.errorInCall(what);

@@ -15,6 +15,7 @@ import {
   sineAndCosine,
   squareRoot,
 } from './fixed-point.ts';
+import type { Interpreter } from './interpreter.ts';
 import type { Meter } from './meter.ts';
 
 const precision = 192n;
@@ -107,10 +108,10 @@ export function log10(meter: Meter, x: number): number {
   return toDouble(divide(fixedLog(x), fixedLog(10), precision));
 }
 
-export function pow(meter: Meter, base: number, exponent: number): number {
+export function pow({ meter, isExact }: Interpreter, base: number, exponent: number): number {
   if (base === 1) return 1;
   if (exponent === 2) return base * base;
-  if (exponent === 0.5 && base >= 0) return Math.sqrt(base);
+  if (exponent === 0.5 && base >= 0) return Math.sqrt(isExact ? Math.abs(base) : base);
   const isSpecial = base === 0 || !Number.isFinite(base) || !Number.isFinite(exponent);
   if (isSpecial || exponent === 0 || (base < 0 && !Number.isInteger(exponent))) {
     // Here `**` is exact and matches Lua, except that Lua defines -1 to an infinite power as 1 rather than NaN.

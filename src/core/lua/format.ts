@@ -107,7 +107,7 @@ function formatItem(
       interpreter.meter.surcharge(
         digitSteps * Math.max(0, (style.precision ?? 0) - quickDigitsMax),
       );
-      return formatDecimal(check.number(args, at), kind, style);
+      return formatDecimal(check.number(args, at), kind, style, interpreter.isExact);
     case 'q':
       return quote(interpreter, check.text(args, at));
     case 's':
@@ -148,14 +148,14 @@ function withPrecision(digits: string, value: bigint, { precision }: Style): str
   return precision === 0 && value === 0n ? '' : digits.padStart(precision ?? 1, '0');
 }
 
-function formatDecimal(value: number, kind: string, style: Style): ByteString {
+function formatDecimal(value: number, kind: string, style: Style, isExact: boolean): ByteString {
   const precision = style.precision ?? 6;
   const isMarked = style.flags.includes('#');
   const size = Number.isNaN(value) ? value : Math.abs(value);
   let digits: string;
-  if (kind === 'f') digits = formatFixed(size, precision);
-  else if (kind === 'e' || kind === 'E') digits = formatScientific(size, precision);
-  else digits = formatGeneral(size, precision, isMarked);
+  if (kind === 'f') digits = formatFixed(size, precision, isExact);
+  else if (kind === 'e' || kind === 'E') digits = formatScientific(size, precision, isExact);
+  else digits = formatGeneral(size, precision, isExact, isMarked);
   if (isMarked && !digits.includes('.') && Number.isFinite(value)) {
     digits = digits.replace(/^\d+/, '$&.');
   }

@@ -43,6 +43,11 @@ const yielded: LuaValue[] = [];
 
 export class Interpreter {
   readonly meter = new Meter();
+  /**
+   * Whether the rare cases in which numbers are read or written are as in Redis 7.2, and the libraries have all its
+   * members. Old logs replay without this.
+   */
+  readonly isExact: boolean;
   /** The return values of the most recent Lua function call. */
   results: LuaValue[] = [];
   /** Extra roots for memory accounting: values reachable other than through registers, such as KEYS and ARGV. */
@@ -56,7 +61,8 @@ export class Interpreter {
   /** How the running native function was invoked: by a call instruction, an operator or another native function. */
   #caller: 'call' | 'operator' | 'native' = 'call';
 
-  constructor() {
+  constructor(isExact: boolean) {
+    this.isExact = isExact;
     this.meter.countLiveBytes = () => this.heldBytes + countLiveBytes(this.meter, this.#roots);
   }
 

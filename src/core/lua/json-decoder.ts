@@ -28,6 +28,7 @@ const blanks = /[ \t\n\r]*/y;
 const plainChars = /[^"\\\0]+/y;
 const numeral =
   /[-+]?(?:0x[0-9a-f]*\.?[0-9a-f]*(?:p[-+]?\d+)?|(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?|infinity|inf|nan)/iy;
+const exactNumeral = new RegExp(`${numeral.source}(?:(?<=nan)\\(\\w*\\))?`, numeral.flags);
 const invalidNumeral = /-?(?:0x|0\d|inf|nan)|\+/iy;
 const hexUnit = /\\u([0-9a-fA-F]{4})/y;
 
@@ -193,10 +194,12 @@ export class JsonDecoder {
     if (!isNumeral && !(isInvalid && this.#options.decodesInvalidNumbers)) {
       return { type: 'T_ERROR', value: 'invalid token', at };
     }
+    const { isExact } = this.#interpreter;
+    const pattern = isExact ? exactNumeral : numeral;
     const found =
-      isInvalid && !this.#options.decodesInvalidNumbers ? null : (this.#take(numeral)?.[0] ?? null);
+      isInvalid && !this.#options.decodesInvalidNumbers ? null : (this.#take(pattern)?.[0] ?? null);
     this.#interpreter.meter.surcharge((found?.length ?? 0) >> 3);
-    const value = found === null ? undefined : parseNumber(found);
+    const value = found === null ? undefined : parseNumber(found, isExact);
     if (value === undefined) return { type: 'T_ERROR', value: 'invalid number', at };
     return { type: 'T_NUMBER', value, at };
   }

@@ -161,7 +161,7 @@ export class JsonEncoder {
     if (Number.isInteger(value) && !Object.is(value, -0) && Math.abs(value) < 10 ** digits)
       return String(value);
     this.#interpreter.meter.surcharge(valueSteps);
-    if (Number.isFinite(value)) return formatGeneral(value, digits);
+    if (Number.isFinite(value)) return formatGeneral(value, digits, this.#interpreter.isExact);
     if (invalidNumbers === 'off') throw this.#fail(value, 'must not be NaN or Inf');
     if (invalidNumbers === 'null') return 'null';
     return Number.isNaN(value) ? 'nan' : formatGeneral(value, digits);

@@ -51,9 +51,11 @@ export class Lexer {
   line = 1;
   readonly #source: ByteString;
   readonly #chunk: Chunk;
+  readonly #isExact: boolean;
   #at = 0;
 
-  constructor(source: ByteString, chunk: Chunk) {
+  constructor(source: ByteString, chunk: Chunk, isExact: boolean) {
+    this.#isExact = isExact;
     this.#source = source;
     this.#chunk = chunk;
   }
@@ -108,7 +110,7 @@ export class Lexer {
   }
 
   #numberToken(text: ByteString): Token {
-    const value = parseNumber(text);
+    const value = parseNumber(text, this.#isExact);
     if (value === undefined) throw this.error('malformed number', text);
     return { type: '<number>', text, value };
   }

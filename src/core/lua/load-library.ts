@@ -7,6 +7,7 @@ import { compile } from './compiler.ts';
 import type { CompilerHost } from './expression-compiler.ts';
 import type { Interpreter } from './interpreter.ts';
 import { LuaError } from './lua-error.ts';
+import { defaultLimits } from './meter.ts';
 import { toText } from './operators.ts';
 import { TextBuilder } from './texts.ts';
 import { Chunk, Closure, Coroutine, type LuaValue } from './values.ts';
@@ -14,6 +15,9 @@ import { Chunk, Closure, Coroutine, type LuaValue } from './values.ts';
 /** What compiling one byte of Lua source charges against the script's step limit and its memory limit. */
 export const compileStepsPerByte = 20;
 export const compiledBytesPerByte = 64;
+
+/** The longest source that the default limits let an engine compile. Filling its memory takes one more step per byte. */
+export const sourceBytesMax = Math.floor(defaultLimits.steps / (compileStepsPerByte + 1));
 
 /** The fixed charge against the script's step limit for compiling Lua source of any length. */
 const loadSteps = 400;

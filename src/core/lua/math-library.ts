@@ -51,7 +51,7 @@ export function mathLibrary(
   return {
     ...(Object.fromEntries(single) as Library),
     atan2: (args) => [exact.atan2(meter, check.number(args, 1), check.number(args, 2))],
-    pow: (args) => [exact.pow(meter, check.number(args, 1), check.number(args, 2))],
+    pow: (args) => [exact.pow(interpreter, check.number(args, 1), check.number(args, 2))],
     fmod,
     mod: fmod,
     modf: (args) => {

@@ -1,6 +1,10 @@
-/** Formats and parses numbers like C's printf and strtod. Field widths and flags are handled in format.ts. */
+/**
+ * Formats and parses numbers like C's printf and strtod. Field widths and flags are handled in format.ts.
+ * The parameter `isExact` is `Interpreter.isExact`. Without it, the mistakes that old logs depend on are kept.
+ */
 
 import type { ByteString } from '../base/index.ts';
+import { beforeNul, nearestMagnitude, parseHex } from './c-text.ts';
 
 /** The maximum number of significant digits that `tostring` shows. */
 const shownDigits = 14;
@@ -12,6 +16,7 @@ export const plainIntegerMax = 10 ** shownDigits;
 const decimalPattern = /^[-+]?(\d+(\.\d*)?|\.\d+)([eE][-+]?\d+)?$/;
 const hexPattern = /^([-+]?)0[xX]([0-9a-fA-F]*)(?:\.([0-9a-fA-F]*))?([pP][-+]?\d+)?$/;
 const namedPattern = /^([-+]?)(inf|infinity|nan)$/i;
+const nanWithPayload = /^[-+]?nan\(\w*\)$/i;
 
 /** Trims whitespace, as defined by C's `isspace`, from both ends. */
 export function trimSpaces(text: ByteString): ByteString {
@@ -27,13 +32,18 @@ function isSpace(code: number): boolean {
 }
 
 /** Parses a number by Lua's rules for string-to-number coercion. */
-export function parseNumber(text: ByteString): number | undefined {
+export function parseNumber(text: ByteString, isExact: boolean): number | undefined {
   const trimmed = trimSpaces(text);
   if (decimalPattern.test(trimmed)) return Number(trimmed);
-  return parseHex(trimmed) ?? parseNamed(trimmed);
+  if (!isExact) return parseHexRoughly(trimmed) ?? parseNamed(trimmed);
+  if (text.includes('\0')) return parseNumber(beforeNul(text), isExact);
+  const hex = parseHex(trimmed);
+  if (hex) return trimmed.startsWith('-') ? -nearestMagnitude(hex) : nearestMagnitude(hex);
+  return nanWithPayload.test(trimmed) ? Number.NaN : parseNamed(trimmed);
 }
 
-function parseHex(text: ByteString): number | undefined {
+/** Is wrong if the digits or the power of 2 alone are beyond the range of a double. */
+function parseHexRoughly(text: ByteString): number | undefined {
   const parts = hexPattern.exec(text);
   if (!parts) return undefined;
   const [, sign, whole = '', fraction = '', power = 'p0'] = parts;
@@ -66,13 +76,23 @@ function showSpecial(value: number): ByteString | null {
   return value > 0 ? 'inf' : '-inf';
 }
 
-/** Formats as `%.<digits>g` does; with `keepsZeros` as `%#.<digits>g`. */
-export function formatGeneral(value: number, digits: number, keepsZeros = false): ByteString {
+/**
+ * Formats as `%.<digits>g` does; with `keepsZeros` as `%#.<digits>g`. Without `keepsZeros`, `isExact` matters only for
+ * one digit.
+ */
+export function formatGeneral(
+  value: number,
+  digits: number,
+  isExact = true,
+  keepsZeros = false,
+): ByteString {
   const special = showSpecial(value);
   if (special !== null) return special;
   const precision = Math.max(1, digits);
-  const { text, exponent } = significantDigits(Math.abs(value), precision);
-  const shown = keepsZeros ? text : text.replace(/(?!^)0+$/, '');
+  const { text, exponent } = significantDigits(Math.abs(value), precision, isExact);
+  // The GNU C library drops the zeros of a number that needs an exponent only because it was rounded up.
+  const isCarried = isExact && exponent === precision && Math.abs(value) < Number(`1e${precision}`);
+  const shown = keepsZeros && !isCarried ? text : text.replace(/(?!^)0+$/, '');
   if (exponent < -4 || exponent >= precision) return signOf(value) + scientific(shown, exponent);
   if (exponent < 0) return `${signOf(value)}0.${'0'.repeat(-exponent - 1)}${shown}`;
   const whole = shown.slice(0, exponent + 1).padEnd(exponent + 1, '0');
@@ -81,10 +101,10 @@ export function formatGeneral(value: number, digits: number, keepsZeros = false)
 }
 
 /** Formats as `%.<decimals>e` does. */
-export function formatScientific(value: number, decimals: number): ByteString {
+export function formatScientific(value: number, decimals: number, isExact: boolean): ByteString {
   const special = showSpecial(value);
   if (special !== null) return special;
-  const { text, exponent } = significantDigits(Math.abs(value), decimals + 1);
+  const { text, exponent } = significantDigits(Math.abs(value), decimals + 1, isExact);
   return signOf(value) + scientific(text, exponent);
 }
 
@@ -95,7 +115,7 @@ function scientific(digits: string, exponent: number): string {
 }
 
 /** Formats as `%.<decimals>f` does. */
-export function formatFixed(value: number, decimals: number): ByteString {
+export function formatFixed(value: number, decimals: number, isExact = true): ByteString {
   const special = showSpecial(value);
   if (special !== null) return special;
   const size = Math.abs(value);
@@ -104,7 +124,7 @@ export function formatFixed(value: number, decimals: number): ByteString {
     return signOf(value) + BigInt(size) + (decimals === 0 ? '' : `.${'0'.repeat(decimals)}`);
   }
   const text = size.toFixed(decimals);
-  const isHalf = isHalfBetween(size, size.toFixed(decimals + 1));
+  const isHalf = isHalfBetween(size, size.toFixed(decimals + 1), isExact);
   return signOf(value) + (isHalf ? toEven(text) : text);
 }
 
@@ -112,11 +132,14 @@ export function formatFixed(value: number, decimals: number): ByteString {
 function significantDigits(
   value: number,
   count: number,
+  isExact: boolean,
 ): { readonly text: string; readonly exponent: number } {
   const rounded = value.toExponential(count - 1);
   const [mantissa = '', power = ''] = rounded.split('e');
-  const isHalf = isHalfBetween(value, value.toExponential(count));
-  const text = (isHalf ? toEven(mantissa) : mantissa).replace('.', '');
+  const isHalf = isHalfBetween(value, value.toExponential(count), isExact);
+  // Only a tie at 9.5 is rounded up to a lone 1, and it is the 10 that has to be even.
+  const isCarried = isExact && mantissa === '1';
+  const text = (isHalf && !isCarried ? toEven(mantissa) : mantissa).replace('.', '');
   return { text, exponent: Number(power) };
 }
 
@@ -124,12 +147,20 @@ function significantDigits(
  * True when rounding `value` is an exact tie, which JavaScript rounds up but C rounds to even. `longer` is the value
  * formatted with one extra digit.
  */
-function isHalfBetween(value: number, longer: string): boolean {
-  return /^[\d.]*5(e|$)/.test(longer) && Number(longer) === value && isExact(value, longer);
+function isHalfBetween(value: number, longer: string, isExact: boolean): boolean {
+  if (!/^[\d.]*5(e|$)/.test(longer) || Number(longer) !== value) return false;
+  return hasSameDigits(value, longer) && !(isExact && hasMoreDecimals(value, longer));
 }
 
-/** True when `text` is the exact decimal value of the double, not just an approximation that parses to it. */
-function isExact(value: number, text: string): boolean {
+/** True if `value` has more decimals than `text`. A multiple of 2^-n has at most n, and an odd one exactly n. */
+function hasMoreDecimals(value: number, text: string): boolean {
+  const [, fraction = '', power = '0'] = /^\d+\.?(\d*)(?:e(.*))?$/.exec(text) ?? [];
+  const decimals = Math.max(0, fraction.length - Number(power));
+  return !Number.isInteger(value * Number(1n << BigInt(decimals)));
+}
+
+/** True when `text` has all digits of the double, as far as `toExponential` can show them. */
+function hasSameDigits(value: number, text: string): boolean {
   const [digits = ''] = text.split('e');
   const [all = ''] = value.toExponential(exactDecimalsMax).split('e');
   const withoutPoint = (part: string) => part.replace('.', '').replace(/^0+/, '');

@@ -45,11 +45,11 @@ const showingSteps = 6;
 const showingFractionSteps = 60;
 
 /** Coerces a value to a number, or returns undefined. */
-export function toNumber(meter: Meter, value: LuaValue): number | undefined {
+export function toNumber({ meter, isExact }: Interpreter, value: LuaValue): number | undefined {
   if (typeof value === 'number') return value;
   if (typeof value !== 'string') return undefined;
   meter.spendSteps(parsingSteps + (value.length >> 2));
-  return parseNumber(value);
+  return parseNumber(value, isExact);
 }
 
 /** Coerces a string or number to a string. Returns undefined for other types. */
@@ -68,9 +68,8 @@ export function arithmetic(
   right: LuaValue,
   site: Site | null,
 ): LuaValue {
-  const { meter } = interpreter;
-  const a = toNumber(meter, left);
-  const b = toNumber(meter, right);
+  const a = toNumber(interpreter, left);
+  const b = toNumber(interpreter, right);
   if (a !== undefined && b !== undefined) return compute(interpreter, operator, a, b);
   const event = arithmeticEvents[operator];
   const handler = interpreter.metamethod(left, event) ?? interpreter.metamethod(right, event);
@@ -98,7 +97,7 @@ function compute(
     case '%':
       return left - Math.floor(left / right) * right;
     case '^':
-      return pow(interpreter.meter, left, right);
+      return pow(interpreter, left, right);
     case 'negate':
       return -left;
     default:

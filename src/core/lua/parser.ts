@@ -2,10 +2,10 @@
 
 import type { ByteString } from '../base/index.ts';
 import { ExpressionParser } from './expression-parser.ts';
+import type { Lexer } from './lexer.ts';
 import { FunctionScope, type Variable } from './scope.ts';
 import type { Block, Expression, FunctionBody, Statement, Target } from './syntax.ts';
 import { TokenReader } from './token-reader.ts';
-import type { Chunk } from './values.ts';
 
 const blockEnds = new Set(['else', 'elseif', 'end', 'until', '<eof>']);
 
@@ -14,8 +14,8 @@ const blockEnds = new Set(['else', 'elseif', 'end', 'until', '<eof>']);
  * @param depth The current nesting depth of native calls.
  * @throws {LuaError} on a syntax error
  */
-export function parse(source: ByteString, chunk: Chunk, depth: number): FunctionBody {
-  const tokens = new TokenReader(source, chunk, depth);
+export function parse(lexer: Lexer, depth: number): FunctionBody {
+  const tokens = new TokenReader(lexer, depth);
   const scope = new FunctionScope(null, 0, tokens.fail.bind(tokens));
   scope.isVararg = true;
   return new Parser(tokens, scope).main();

@@ -1,10 +1,9 @@
 /** The parser's token stream, with one token of lookahead and helpers for syntax errors. */
 
 import type { ByteString } from '../base/index.ts';
-import { Lexer, type Token } from './lexer.ts';
+import type { Lexer, Token } from './lexer.ts';
 import type { LuaError } from './lua-error.ts';
 import { nativeDepthMax } from './meter.ts';
-import type { Chunk } from './values.ts';
 
 export class TokenReader {
   readonly #lexer: Lexer;
@@ -15,8 +14,8 @@ export class TokenReader {
   current: Token;
 
   /** `depth` is how deeply native calls are already nested. Those calls and nested syntax share one depth limit. */
-  constructor(source: ByteString, chunk: Chunk, depth: number) {
-    this.#lexer = new Lexer(source, chunk);
+  constructor(lexer: Lexer, depth: number) {
+    this.#lexer = lexer;
     this.#depth = depth;
     this.current = this.#lexer.read();
   }

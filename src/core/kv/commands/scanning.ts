@@ -1,11 +1,11 @@
 /** Reads the arguments of SCAN, HSCAN, SSCAN and ZSCAN, and makes their replies. */
 
 import { arrayReply, type ByteString, bulkReply, type Reply } from '../../base/index.ts';
+import { beforeNul } from '../../lua/index.ts';
 import { type Args, numberOf, readOptions } from '../arguments/arguments.ts';
 import type { CommandCost } from '../command-spec/command-cost.ts';
 import { upToOption } from '../costs/element-estimates.ts';
 import { repeatedOptions } from '../costs/size-estimates.ts';
-import { beforeNul } from '../numbers/c-text.ts';
 import { parseUint64 } from '../numbers/integers.ts';
 import { refuseCommand, refuseSyntax } from '../replies/refusal.ts';
 import type { RuleSet } from '../rule-sets.ts';

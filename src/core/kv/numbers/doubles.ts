@@ -1,9 +1,14 @@
 /** Floating point numbers of 64 bits as Redis reads and writes them, such as the scores of sorted sets. */
 
 import type { ByteString } from '../../base/index.ts';
-import { formatGeneral } from '../../lua/index.ts';
+import {
+  afterBlanks,
+  beforeNul,
+  formatGeneral,
+  nearestMagnitude,
+  parseHex,
+} from '../../lua/index.ts';
 import type { RuleSet } from '../rule-sets.ts';
-import { afterBlanks, beforeNul, parseHex, roundBinary } from './c-text.ts';
 import { type Decimal, grisu2 } from './grisu.ts';
 
 /** The number of significant digits needed to distinguish any two doubles. */
@@ -18,9 +23,6 @@ const numberPattern =
 /** Matches a short integer, as most scores are. It needs no further checks. */
 const plainPattern = /^-?[0-9]{1,20}$/;
 const zeroPattern = /^[+-]?(?:[0.]*(?:e|$)|0x[0.]*(?:p|$))/i;
-const mantissaBits = 53;
-/** The exponent of the smallest subnormal number. */
-const exponentMin = -1074;
 const normalMin = 2.2250738585072014e-308;
 
 /** Parses a double. Returns null if the text is not a number, or if it overflows or underflows. */
@@ -61,17 +63,9 @@ function nearestDouble(text: ByteString, rules: RuleSet): number | null {
   else {
     const hex = rules.readsNumbersAsC ? parseHex(text) : null;
     if (hex === null) return null;
-    const { mantissa, exponent } = roundBinary(hex, mantissaBits, exponentMin);
-    value = Math.abs(Number(mantissa)) * powerOfTwo(exponent);
+    value = nearestMagnitude(hex);
   }
   return text.startsWith('-') ? -value : value;
-}
-
-/** Avoids `**`, whose precision the language leaves to the engine, because all nodes must get the same number. */
-function powerOfTwo(exponent: number): number {
-  if (exponent >= 0) return Number(1n << BigInt(Math.min(exponent, -exponentMin)));
-  const half = exponent >> 1;
-  return 1 / powerOfTwo(-half) / powerOfTwo(half - exponent);
 }
 
 /** Writes a number as Redis does in replies, such as a score. */

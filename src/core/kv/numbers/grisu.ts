@@ -4,7 +4,7 @@
  * writes 0.001579 where Grisu2 has 0.0015790000000000001.
  */
 
-import { type Binary, bitsOf, roundBinary } from './c-text.ts';
+import { type Binary, bitsOf, roundBinary } from '../../lua/index.ts';
 
 /** The number digits * 10^power. The digits neither start nor end with a zero. */
 export interface Decimal {

@@ -4,8 +4,8 @@
  */
 
 import type { ByteString } from '../../base/index.ts';
+import { type Binary, bitsOf, halfEven, parseHex, roundBinary } from '../../lua/index.ts';
 import type { RuleSet } from '../rule-sets.ts';
-import { type Binary, bitsOf, halfEven, parseHex, roundBinary } from './c-text.ts';
 
 type LongDouble = Binary;
 

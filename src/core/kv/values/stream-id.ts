@@ -4,7 +4,7 @@
  */
 
 import type { ByteString } from '../../base/index.ts';
-import { afterBlanks, beforeNul } from '../numbers/c-text.ts';
+import { afterBlanks, beforeNul } from '../../lua/index.ts';
 import { parseInt64, parseUint64 } from '../numbers/integers.ts';
 import { refuseCommand } from '../replies/refusal.ts';
 import type { RuleSet } from '../rule-sets.ts';

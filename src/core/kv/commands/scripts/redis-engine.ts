@@ -37,11 +37,14 @@ export class RedisEngine {
   ) {
     // `#scope` is null while FUNCTION LOAD runs a library's top-level code, which must not call Redis commands.
     const scope = () => this.#scope ?? this.#refuseCalls();
-    this.engine = new Engine((engine) => {
-      const redis = redisLibrary(engine, scope, find, rules);
-      extend(engine, redis);
-      return { redis };
-    }, rules.hasExactOperands);
+    this.engine = new Engine(
+      (engine) => {
+        const redis = redisLibrary(engine, scope, find, rules);
+        extend(engine, redis);
+        return { redis };
+      },
+      { hasExactOperands: rules.hasExactOperands, isExact: rules.runsScriptsAs72 },
+    );
     this.ruleSet = rules.number;
   }
 

@@ -1,6 +1,6 @@
-/** The parts of C's number syntax that integers, doubles and long doubles share. */
+/** The parts of C's number syntax that Lua and Redis's commands share. */
 
-import type { ByteString } from '../../base/index.ts';
+import type { ByteString } from '../base/index.ts';
 
 /** The number mantissa * 2^exponent. */
 export interface Binary {
@@ -13,6 +13,9 @@ const hexPattern = /^([+-]?)0x([0-9a-f]*)(?:\.([0-9a-f]*))?(?:p([+-]?[0-9]+))?$/
 const hexDigitsMax = 20;
 /** A larger exponent is out of range however many digits offset it. The cap keeps it an exact integer. */
 const exponentMax = 2 ** 40;
+const doubleBits = 53;
+/** The exponent of the smallest subnormal double. */
+const doubleExponentMin = -1074;
 
 /** Returns what a C function sees of a text: the part before the first NUL. */
 export function beforeNul(text: ByteString): ByteString {
@@ -39,6 +42,19 @@ export function parseHex(text: ByteString): Binary | null {
     mantissa: sign === '-' ? -magnitude : magnitude,
     exponent: scale + 4 * (dropped.length - fraction.length),
   };
+}
+
+/** Returns the double that is nearest to a number's magnitude. */
+export function nearestMagnitude(number: Binary): number {
+  const { mantissa, exponent } = roundBinary(number, doubleBits, doubleExponentMin);
+  return Math.abs(Number(mantissa)) * powerOfTwo(exponent);
+}
+
+/** Avoids `**`, whose precision the language leaves to the engine, because all nodes must get the same number. */
+function powerOfTwo(exponent: number): number {
+  if (exponent >= 0) return Number(1n << BigInt(Math.min(exponent, -doubleExponentMin)));
+  const half = exponent >> 1;
+  return 1 / powerOfTwo(-half) / powerOfTwo(half - exponent);
 }
 
 /** Rounds a number to a mantissa of `bits` bits and an exponent of at least `exponentMin`, half to even. */
