@@ -16,6 +16,7 @@ export { faultsKeptMax } from '../../src/core/control/planner/fault-history.ts';
 export { ledgerEntriesMin } from '../../src/core/control/shared/mark-ring.ts';
 export { sendLimits } from '../../src/core/control/verbs/send-line.ts';
 export { keysComparedMax } from '../../src/core/kv/commands/keys/database-commands.ts';
+export { writtenKeyBytesMax } from '../../src/core/kv/commands/scripts/called-commands.ts';
 export { nameBytesMax as groupNameBytesMax } from '../../src/core/kv/commands/streams/group-commands.ts';
 export { cellsMax as lcsCellsMax } from '../../src/core/kv/commands/strings/lcs-command.ts';
 export { excessBytesMax } from '../../src/core/kv/costs/growth.ts';
@@ -38,6 +39,7 @@ export {
 export { recentWritesMax } from '../../src/core/kv/store/recent-writes.ts';
 export { scriptBytesMax, scriptsMax } from '../../src/core/kv/store/script-cache.ts';
 export { userBytesMax, usersMax } from '../../src/core/kv/store/users.ts';
+export { sourceBytesMax } from '../../src/core/lua/load-library.ts';
 export { nativeDepthMax, turnoverMax } from '../../src/core/lua/meter.ts';
 export { membersMax } from '../../src/core/raft/index.ts';
 export { defaultReplicaOptions } from '../../src/core/replica/index.ts';

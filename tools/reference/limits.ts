@@ -159,6 +159,11 @@ const commands: readonly Row[] = [
 const undone = 'The script is aborted, and its writes and messages are undone.';
 
 const scripts: readonly Row[] = [
+  [
+    'Source of a script or library',
+    `${count(limits.sourceBytesMax)} bytes`,
+    'The command is refused.',
+  ],
   ['Steps of one run', count(rules.scriptLimits.steps), undone],
   ['Memory of one run', bytes(rules.scriptLimits.bytes), undone],
   [
@@ -172,6 +177,11 @@ const scripts: readonly Row[] = [
     'The script fails with an error.',
   ],
   ['Data that one run stores', bytes(rules.grownBytesMax), undone],
+  [
+    'Keys that one run writes to, plus 64 bytes for each write',
+    bytes(limits.writtenKeyBytesMax),
+    undone,
+  ],
   ['Messages that one run publishes', bytes(rules.publishedBytesMax), undone],
   [
     'Cached scripts',

@@ -25,6 +25,8 @@ export { percentile } from './percentile.ts';
 export { Prng } from './prng.ts';
 export {
   arrayReply,
+  bigNumberReply,
+  booleanReply,
   bulkReply,
   doubleReply,
   errorReply,

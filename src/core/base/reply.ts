@@ -7,9 +7,16 @@ export type Reply =
   | { readonly type: 'simple'; readonly text: string }
   /** `text` begins with Redis's error word, as in `ERR syntax error`. */
   | { readonly type: 'error'; readonly text: string }
-  | { readonly type: 'integer'; readonly value: number | bigint }
-  /** A bulk string. RESP3 clients may receive it as a double, or as a verbatim string of plain text. */
-  | { readonly type: 'bulk'; readonly bytes: ByteString; readonly resp3?: 'double' | 'text' }
+  /** With `resp3: 'boolean'` the value is 0 or 1, which RESP3 clients receive as false or true. */
+  | { readonly type: 'integer'; readonly value: number | bigint; readonly resp3?: 'boolean' }
+  /** A bulk string. RESP3 clients may receive it as a double, a big number or a verbatim string. */
+  | {
+      readonly type: 'bulk';
+      readonly bytes: ByteString;
+      readonly resp3?: 'double' | 'bigNumber' | 'text';
+      /** The three characters that name the format of a verbatim string. */
+      readonly format?: ByteString;
+    }
   /**
    * A null reply. With `replaces: 'array'`, RESP2 encodes it as a null array instead of a null bulk string. `wait` is
    * set when a blocking command such as BLPOP found no data.
@@ -60,8 +67,16 @@ export function doubleReply(digits: ByteString): Reply {
 }
 
 /** Returns a text for people to read, such as that of INFO. */
-export function textReply(text: ByteString): Reply {
-  return { type: 'bulk', bytes: text, resp3: 'text' };
+export function textReply(text: ByteString, format = 'txt'): Reply {
+  return { type: 'bulk', bytes: text, resp3: 'text', format };
+}
+
+export function bigNumberReply(digits: ByteString): Reply {
+  return { type: 'bulk', bytes: digits, resp3: 'bigNumber' };
+}
+
+export function booleanReply(value: boolean): Reply {
+  return { type: 'integer', value: Number(value), resp3: 'boolean' };
 }
 
 export function integerReply(value: number | bigint): Reply {

@@ -10,6 +10,7 @@ import {
   type Reply,
   unreachable,
 } from '../../core/base/index.ts';
+import { lineBytesMax } from './lines.ts';
 import { replyBytesMax } from './reply-limits.ts';
 
 /** The longest simple string or error, in chars. A longer one is truncated. */
@@ -26,7 +27,6 @@ const gatheredBytesMin = 8 * 1024;
 const itemBytes = 10;
 
 const tooLargeReply = '-ERR the reply is too large: ask for less at once\r\n';
-const textFormat = 'txt:';
 const ok = '+OK\r\n';
 const nulls = { 2: '$-1\r\n', 3: '_\r\n' } as const;
 const nullArrays = { 2: '*-1\r\n', 3: '_\r\n' } as const;
@@ -128,6 +128,7 @@ function encode(reply: Reply, protocol: 2 | 3): ByteString {
     case 'error':
       return `-${escapeLine(reply.text)}\r\n`;
     case 'integer':
+      if (reply.resp3 && protocol === 3) return reply.value ? '#t\r\n' : '#f\r\n';
       return encodeInteger(reply.value);
     case 'bulk':
       return `${headerOf(reply, protocol)}${reply.bytes}\r\n`;
@@ -145,11 +146,16 @@ function encode(reply: Reply, protocol: 2 | 3): ByteString {
 
 /** Returns what precedes the bytes of a bulk string. */
 function headerOf(
-  { bytes, resp3 }: Extract<Reply, { readonly type: 'bulk' }>,
+  { bytes, resp3, format }: Extract<Reply, { readonly type: 'bulk' }>,
   protocol: 2 | 3,
 ): ByteString {
-  if (!resp3 || protocol === 2) return shortBulkHeaders[bytes.length] ?? `$${bytes.length}\r\n`;
-  return resp3 === 'double' ? ',' : `=${textFormat.length + bytes.length}\r\n${textFormat}`;
+  // A node that forwards the reply could not read a big number that is longer than a line.
+  const isTooLong = resp3 === 'bigNumber' && bytes.length >= lineBytesMax;
+  if (!resp3 || protocol === 2 || isTooLong)
+    return shortBulkHeaders[bytes.length] ?? `$${bytes.length}\r\n`;
+  if (resp3 !== 'text') return resp3 === 'double' ? ',' : '(';
+  const prefix = `${format}:`;
+  return `=${prefix.length + bytes.length}\r\n${prefix}`;
 }
 
 function formOf(

@@ -7,6 +7,8 @@ import {
   arrayReply,
   assert,
   type ByteString,
+  bigNumberReply,
+  booleanReply,
   bulkReply,
   doubleReply,
   errorReply,
@@ -43,11 +45,11 @@ export class ReplyReader {
       case '-':
         return errorReply(line);
       case '#':
-        return integerReply(line === 't' ? 1 : 0);
+        return booleanReply(line === 't');
       case '(':
-        return bulkReply(line);
+        return bigNumberReply(line);
       case '=':
-        return textReply(this.#readBytes(Number(line)).slice('txt:'.length));
+        return toText(this.#readBytes(Number(line)));
       case ':':
         return toInteger(line);
       case '$':
@@ -93,6 +95,10 @@ export class ReplyReader {
     for (let at = 0; at < count; at += 1) pairs.push([this.read(), this.read()]);
     return pairs;
   }
+}
+
+function toText(bytes: ByteString): Reply {
+  return textReply(bytes.slice('txt:'.length), bytes.slice(0, 'txt'.length));
 }
 
 function toInteger(digits: string): Reply {

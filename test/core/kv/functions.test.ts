@@ -49,7 +49,7 @@ test('FUNCTION LOAD rejects a library that loops forever or calls Redis commands
   const late = "redis.register_function('late', function() redis.register_function('x', late) end)";
   assert.equal(load(late), '"bad"');
   assert.match(show(run(machine, ['fcall', 'late', '0'])), /^\(error\) ERR .*late/);
-  const sneaky = "if math.random() >= 0 then redis.call('set', 'k', 'v') end";
+  const sneaky = "redis.call('set', 'k', 'v')";
   assert.match(load(`redis.register_function('f', function() end) ${sneaky}`), /variable 'call'/);
   assert.equal(machine.store.size, 0);
 });
@@ -79,7 +79,7 @@ test('function descriptions count toward the total size limit of libraries', () 
   const { machine } = new MachineClient();
   const load = (name: string) => {
     const described = `description = ('x'):rep(${libraryBytesMax / 2})`;
-    const register = `redis.register_function{function_name='${name}', callback=tostring, ${described}}`;
+    const register = `redis.register_function{function_name='${name}', callback=function() end, ${described}}`;
     return show(run(machine, ['function', 'load', `#!lua name=${name}\n${register}`]));
   };
   assert.equal(load('first'), '"first"');
@@ -92,7 +92,7 @@ test('the cache of compiled scripts is limited by count and size, and evicts the
   const use = (sha: string, text = sha) =>
     texts.use('script', 1, text, () => {
       compiled += 1;
-      return { sha, isReadOnly: false } as Script;
+      return { sha, flags: null } as Script;
     });
   for (let at = 0; at < compiledTextsMax; at += 1) use(`${at}`);
   use('0');

@@ -28,9 +28,7 @@ function uncheckedUses({ words, uses, machine }: ObservedCall): string[] {
     const inScript = show(run(machine, [...calling, ...words]));
     return (
       denialOf(user, specOf(name), args)?.reason === 'key' &&
-      /can't access at least one of the keys|not allowed from script|Unknown Redis command/.test(
-        inScript,
-      )
+      /can't access|access a key|not allowed from script|Unknown Redis command/.test(inScript)
     );
   };
   return uses
@@ -76,7 +74,7 @@ test('before rule set 7, a script is checked against the keys that follow a keyw
     const client = new MachineClient(allRuleSets.slice(0, rules.number));
     const ask = (line: string) => show(client.run(line.split(' ')));
     const isDenied = (line: string) =>
-      /can't access/.test(show(client.run([...calling, ...line.split(' ')])));
+      /can't access|access a key/.test(show(client.run([...calling, ...line.split(' ')])));
     ask('user_set secret nopass ann on ~stream* ~store +@all');
     ask('xgroup create payroll streams 0 mkstream');
     assert.deepEqual(

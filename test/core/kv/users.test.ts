@@ -122,7 +122,11 @@ test('from rule set 6 on, the calls of a script have the ACL categories that the
       const machine = machineWith('ann', ['on', rule], rules.number);
       const script = ['eval', 'return redis.pcall(unpack(ARGV))', '0', ...call.split(' ')];
       const reply = show(run(machine, ['for_user', 'ann', ...script]));
-      assert.equal(/can't run this command/.test(reply), rules.number >= 6, `${call}: ${reply}`);
+      assert.equal(
+        /can't run this command|no permissions to run/.test(reply),
+        rules.number >= 6,
+        `${call}: ${reply}`,
+      );
     }
 });
 
@@ -245,9 +249,9 @@ test("a script has its user's permissions, which do not carry over to the next s
   const script = '"return redis.pcall(unpack(ARGV))" 0';
   for (const [line, reply] of [
     [`for_user ann eval ${script} publish a x`, /^\(integer\) 0/],
-    [`for_user ann eval ${script} publish b x`, /can't publish to the channel/],
-    [`for_user ann eval ${script} del a`, /can't run this command/],
-    [`for_user_ro ann eval_ro ${script} get b`, /can't access at least one of the keys/],
+    [`for_user ann eval ${script} publish b x`, /No permissions to access a channel/],
+    [`for_user ann eval ${script} del a`, /no permissions to run/],
+    [`for_user_ro ann eval_ro ${script} get b`, /No permissions to access a key/],
     [`eval ${script} get b`, /^\(nil\)/],
     [`for_user bob eval ${script} get a`, /NOPERM the user .* does not exist/],
     [`for_user_ro ann eval_ro ${script} publish a x`, /Write commands are not allowed/],

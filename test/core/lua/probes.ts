@@ -1,5 +1,5 @@
 /**
- * Scripts with the replies that redis-server 7.0.15 gives to them. `> ` begins a script, `. ` continues it on
+ * Scripts with the replies that redis-server 7.2 gives to them. `> ` begins a script, `. ` continues it on
  * the next line, and the line after it is the reply. Each runs on its own, with the keys k1 and k2 and the
  * arguments a1 and a2.
  */

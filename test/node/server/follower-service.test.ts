@@ -26,7 +26,10 @@ test("a follower configured as a read-only replica enforces the caller's ACL rul
   assert.match(String(await ask('set', 'k', '2')), /^-READONLY/);
   await ask('auth', 'ann', 'any');
   assert.equal(await ask('eval', reading, '0'), '1');
-  assert.match(String(await ask('eval', "return redis.call('get', 'x')", '0')), /can't access/);
+  assert.match(
+    String(await ask('eval', "return redis.call('get', 'x')", '0')),
+    /No permissions to access a key/,
+  );
   assert.match(String(await ask('script', 'flush')), /^-NOPERM/);
 });
 

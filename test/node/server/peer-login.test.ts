@@ -90,7 +90,7 @@ test('the leader applies its rules to a follower that logs in with its token, be
   await client.check(['incr n', 1]);
   cluster.isolate(follower.id);
   await (await logIn('old', leader)).check(['acl setuser default -set', '+OK']);
-  await client.check(['incr n', 2], ["eval redis.call('set','a',1) 0", /can't run this command/]);
+  await client.check(['incr n', 2], ["eval redis.call('set','a',1) 0", /no permissions to run/]);
 });
 
 async function setUpWithUser(t: TestContext) {

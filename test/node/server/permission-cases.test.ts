@@ -11,7 +11,7 @@ import { settings, type TestNodeOptions } from './test-node.ts';
 
 const behind = 'follower that is behind';
 const loggedOut = /^closed$|^-NOAUTH/;
-const callDenied = /The user executing the script/;
+const callDenied = /ACL failure in script/;
 
 /** A cluster whose user ann may do everything. */
 async function setUp(t: TestContext, raft: TestNodeOptions['raft'] = {}) {

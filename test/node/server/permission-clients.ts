@@ -18,7 +18,7 @@ function outcomeOf(action: Action, reply: Value): string {
   const text = String(reply);
   if (/^closed$|^-.*NOAUTH/.test(text)) return 'logged out';
   if (/^-(NOPERM|EXECABORT)/.test(text)) return 'denied';
-  if (/^-ERR The user executing the script/.test(text)) return 'call denied';
+  if (/^-ERR ACL failure in script/.test(text)) return 'call denied';
   return action.reply.test(text) ? 'ran' : text;
 }
 

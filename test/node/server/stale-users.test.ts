@@ -12,7 +12,7 @@ import { HttpNode } from './http-node.ts';
 import { startCluster, startElected } from './test-cluster.ts';
 import { settings, startLeader, TestNode } from './test-node.ts';
 
-const scriptDenied = /The user executing the script can't run this command/;
+const scriptDenied = /ACL failure in script: .* no permissions to run/;
 
 /** Three nodes that forward writes, and the user ann. */
 async function setUp(t: TestContext) {
@@ -574,7 +574,7 @@ test('the leader applies its own rules to the scripts, transactions and ACL chan
   await loseLeader();
   await ann.check(["eval_ro redis.call('get','a') 0", scriptDenied]);
   ann.send('watch a', 'multi', 'incr n', script, 'exec');
-  assert.match(String((await ann.values(5)).at(-1)), /^1,.*can't run this command/);
+  assert.match(String((await ann.values(5)).at(-1)), /^1,.*no permissions to run/);
   await admin.check(['get a', null], ['get n', '1'], ['acl dryrun ann set a 1', /no permissions/]);
 });
 
@@ -618,7 +618,7 @@ for (const [what, line] of [
     );
     await catchUp();
     await answered;
-    assert.match(String(reply), /NOPERM|The user executing the script/);
+    assert.match(String(reply), /NOPERM|ACL failure in script/);
     await admin.check(['get secret', null]);
   });
 }

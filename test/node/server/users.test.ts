@@ -15,8 +15,7 @@ import { startElected } from './test-cluster.ts';
 import { startLeader } from './test-node.ts';
 
 const noKey = '-NOPERM No permissions to access a key';
-const scriptNoKey =
-  "-ERR The user executing the script can't access at least one of the keys mentioned in the command arguments";
+const scriptNoKey = '-ERR ACL failure in script: No permissions to access a key';
 
 /** Three nodes that forward writes, with a user who may use the keys that begin with k. */
 async function clusterWithAnn(t: TestContext, ruleSet = allRuleSets.length) {

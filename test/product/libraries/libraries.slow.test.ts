@@ -13,7 +13,7 @@ import { missing } from '../../helpers/tools.ts';
 import { cacheManager, keyv, unstorage } from './caches.ts';
 import { ioredis, iovalkey, nodeRedis, scanIterators, streams, watch } from './clients.ts';
 import { beeQueue, bull, bullmq } from './job-queues.ts';
-import { bottleneck, rateLimiterFlexible, rateLimitRedis } from './limiters.ts';
+import { bottleneck, rateLimiterFlexible, rateLimiterValkey, rateLimitRedis } from './limiters.ts';
 import { redisSemaphore, redlock4, redlock5 } from './locks.ts';
 import { pubSub, socketIo } from './messages.ts';
 import { connectRedis } from './sessions.ts';
@@ -42,6 +42,9 @@ const programs: Readonly<Record<string, Program>> = {
   bull,
   bullmq,
 };
+
+/** Only a cluster can also run the programs that are written for Valkey. */
+const withValkey = { ...programs, 'the Valkey store of rate-limiter-flexible': rateLimiterValkey };
 
 /** The library test programs that tolerate losing their connection when the leader dies. */
 const reconnecting: Readonly<Record<string, Program>> = { bull, bullmq };
@@ -73,7 +76,7 @@ async function runAtFollower() {
     // Kill the original leader, not the current one. The node that the programs are connected to may be leader by then,
     // and it must survive.
     const killLeader = () => cluster.kill(leader);
-    const outcomes = await runTogether(programs, { port, sentinels: null, killLeader });
+    const outcomes = await runTogether(withValkey, { port, sentinels: null, killLeader });
     const longestMs = gap.end();
     const hasFailed = [...outcomes.values()].some(({ status }) => status === 'rejected');
     if (!hasFailed || longestMs < electionMsMax || attempt === attemptsMax) return outcomes;
@@ -113,7 +116,7 @@ async function runWithSentinel() {
 
 const servers = [
   ['works on a real Redis server', programs, missing('redis-server'), runOnRedis],
-  ['keeps working through a follower when the leader is killed', programs, false, runAtFollower],
+  ['keeps working through a follower when the leader is killed', withValkey, false, runAtFollower],
   ['finds the new leader through the Sentinel protocol', reconnecting, false, runWithSentinel],
 ] as const;
 

@@ -5,18 +5,29 @@ import Bottleneck from 'bottleneck';
 import express from 'express';
 import { rateLimit } from 'express-rate-limit';
 import { Redis } from 'ioredis';
+import { Redis as Valkey } from 'iovalkey';
 import { RedisStore } from 'rate-limit-redis';
-import { RateLimiterRedis, type RateLimiterRes } from 'rate-limiter-flexible';
-import { atEnd } from '../../helpers/resources.ts';
+import { RateLimiterRedis, type RateLimiterRes, RateLimiterValkey } from 'rate-limiter-flexible';
+import { atEnd, endWithTest } from '../../helpers/resources.ts';
 import { connect, connectNodeRedis, host, type Program, serve } from './target.ts';
 
-export const rateLimiterFlexible: Program = async (t, target) => {
-  const limiter = new RateLimiterRedis({
-    storeClient: connect(t, target),
-    keyPrefix: 'login',
-    points: 10,
-    duration: 600,
-  });
+const quota = { points: 10, duration: 600 };
+
+export const rateLimiterFlexible: Program = (t, target) => {
+  const storeClient = connect(t, target);
+  return useQuota(new RateLimiterRedis({ storeClient, keyPrefix: 'login', ...quota }), target);
+};
+
+/** The script of this store calls `server.call`, which Redis 7.2 lacks. */
+export const rateLimiterValkey: Program = (t, target) => {
+  const storeClient = endWithTest(t, new Valkey(target.port, host));
+  return useQuota(new RateLimiterValkey({ storeClient, keyPrefix: 'signup', ...quota }), target);
+};
+
+async function useQuota(
+  limiter: RateLimiterRedis | RateLimiterValkey,
+  target: Parameters<Program>[1],
+): Promise<void> {
   const consume = async () => {
     try {
       return (await limiter.consume('alice')).remainingPoints;
@@ -35,7 +46,7 @@ export const rateLimiterFlexible: Program = async (t, target) => {
   assert.equal((await limiter.get('alice'))?.consumedPoints, 12);
   assert.equal(await limiter.delete('alice'), true);
   assert.equal(await consume(), 9);
-};
+}
 
 export const rateLimitRedis: Program = async (t, target) => {
   const client = await connectNodeRedis(t, target);

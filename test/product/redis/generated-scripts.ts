@@ -70,8 +70,6 @@ export const libraryCalls = [
     ]),
   ),
   ...values.flatMap((value) => [
-    evaluate(`error(${value}, 0)`.replace('{}', '{err = {}}')),
-    evaluate(`error{err = ${value}}`),
     evaluate(`redis.setresp(3) return {${value}}`),
     evaluate(`return {verbatim_string = {format = ${value}, string = 'text'}}`),
     ...fields.map((name) => evaluate(`return {${name} = ${value}}`)),
@@ -80,7 +78,12 @@ export const libraryCalls = [
   evaluate('return {double = 0/0}'),
   evaluate("return cjson.encode(redis.pcall('incr', 'a', 'b'))"),
   evaluate("return cjson.encode(redis.pcall('incrby', 'a', 'b'))"),
-  evaluate("error(setmetatable({}, {__index = {err = 'A b'}}))"),
+  evaluate("return redis.call('waitaof', 0, 0, 0)"),
+  ...spaced('nil true').map((value) => evaluate(`error(${value})`)),
+  // Redis 7.2 crashes if an error is a table without a text in `err`, and sends the line breaks of a raised error.
+  ...values
+    .filter((value) => !/^(nil|true|false|\{\})$|\\n/.test(value))
+    .flatMap((value) => [evaluate(`error(${value}, 0)`), evaluate(`error{err = ${value}}`)]),
 ];
 
 export const headerCalls = spaced('eval eval_ro').flatMap((name) =>
@@ -95,7 +98,6 @@ const waitingCalls = [
   "'blmove', KEYS[1], 'other', 'left', 'right'",
   "'wait', 1",
   "'wait', 'x'",
-  "'waitaof', 0, 0",
 ];
 const fillings = ["'del', KEYS[1]", "'rpush', KEYS[1], 'a'", "'zadd', KEYS[1], 1.5, 'a'"];
 
@@ -118,7 +120,7 @@ const topLevels = [
     (name) => `local x = ${name} redis.register_function('f', ${callback})`,
   ),
   ...spaced('x redis redis.x').map((name) => `${name} = 1`),
-  ...spaced('breakpoint debug replicate_commands register_function set_repl acl_check_cmd').map(
+  ...spaced('breakpoint debug replicate_commands set_repl acl_check_cmd').map(
     (name) => `redis.register_function('f', function() return type(redis.${name}) end)`,
   ),
   `local add = redis.register_function add('f', function() add('g', ${callback}) end)`,

@@ -192,7 +192,7 @@ test('users keep their permissions for forwarded writes at each step of an upgra
     await client.check(
       ['incr app:n', count],
       ['incr other', /^-NOPERM/],
-      ["eval redis.call('incr','other') 0", /can't access/],
+      ["eval redis.call('incr','other') 0", /can't access|access a key/],
     );
   };
   for (const [at, upgraded] of [3, 2, 1].entries()) {

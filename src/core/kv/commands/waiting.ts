@@ -45,7 +45,6 @@ export function checkTimeout(timeoutMs: number | null, { repliesAs72 }: RuleSet)
 /** What the specs of commands share that wait for one element, and whose last argument is the timeout. */
 export const withLastTimeout = {
   categories: ['blocking'],
-  isRefusedInScripts: true,
   cost: { elements: null },
   timeout: (args) => ({ at: args.length - 1, unitMs: 1000 }),
   check: checkBy((args, rules) => timeoutOf(args.at(-1), rules)),

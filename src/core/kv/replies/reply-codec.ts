@@ -3,6 +3,8 @@
 import {
   arrayReply,
   type ByteString,
+  bigNumberReply,
+  booleanReply,
   doubleReply,
   integerReply,
   mapReply,
@@ -10,6 +12,7 @@ import {
   nullReply,
   type Reply,
   type Resp3Array,
+  textReply,
   unreachable,
 } from '../../base/index.ts';
 import { parseInt64 } from '../numbers/integers.ts';
@@ -18,6 +21,9 @@ export const replyTypeBytes = 1;
 
 /** The type tag for each RESP3 variant of an array reply. */
 const arrayTypes = { plain: '*', set: '~', pairs: '=', map: '%', push: '>' } as const;
+
+/** Likewise for a bulk string. The three characters of a verbatim string's format follow its tag. */
+const bulkTypes = { plain: '$', double: ',', bigNumber: 'n', text: 'v' } as const;
 
 /** The first byte of a reply that is a map in RESP3 and one flat list in RESP2. */
 const mapType = '|';
@@ -33,9 +39,10 @@ export function encodeSessionReply(reply: Reply): ByteString {
     case 'error':
       return `-${reply.text}`;
     case 'integer':
+      if (reply.resp3) return `#${reply.value}`;
       return `${typeof reply.value === 'bigint' ? '(' : ':'}${reply.value}`;
     case 'bulk':
-      return `${reply.resp3 ? ',' : '$'}${reply.bytes}`;
+      return `${bulkTypes[reply.resp3 ?? 'plain']}${reply.format ?? ''}${reply.bytes}`;
     case 'null':
       return reply.replaces ? '_*' : '_';
     case 'array':
@@ -60,12 +67,18 @@ export function decodeSessionReply(bytes: ByteString): Reply | null {
       return `${Number(content)}` === content ? integerReply(Number(content)) : null;
     case '(':
       return /^(0|-?[1-9][0-9]{0,38})$/.test(content) ? integerReply(BigInt(content)) : null;
-    case '$':
+    case '#':
+      return content === '0' || content === '1' ? booleanReply(content === '1') : null;
+    case bulkTypes.bigNumber:
+      return bigNumberReply(content);
+    case bulkTypes.text:
+      return content.length < 3 ? null : textReply(content.slice(3), content.slice(0, 3));
+    case bulkTypes.plain:
       return { type: 'bulk', bytes: content };
     case '_':
       if (content === '*') return nullArrayReply;
       return content === '' ? nullReply : null;
-    case ',':
+    case bulkTypes.double:
       return doubleReply(content);
     case mapType:
       return mapOf(content);

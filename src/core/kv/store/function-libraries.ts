@@ -21,7 +21,7 @@ export interface FunctionLibrary {
   readonly functions: readonly LibraryFunction[];
 }
 
-interface FoundFunction {
+export interface FoundFunction {
   /** The function's name in its original letter case. */
   readonly name: ByteString;
   readonly library: FunctionLibrary;

@@ -61,15 +61,16 @@ const kindsByName: ReadonlyMap<string, KeyEventKind> = new Map([
   ['sortstore', 'l'],
 ]);
 
-/** The memory limit for one script's buffered keyspace events. Events beyond it are dropped to protect subscribers. */
-const heldBytesMax = 256 * 1024 * 1024;
-const eventBytes = 64;
+/** The estimated memory of a buffered event, besides its key. */
+export const eventBytes = 64;
 
 export class KeyEvents {
   readonly #deliver: (event: KeyEvent) => void;
-  /** Buffers the events of writes that may still be rolled back. Null when events are delivered immediately. */
+  /**
+   * Buffers the events of writes that may still be rolled back. Null when events are delivered immediately. The limits
+   * of a script, above all `writtenKeyBytesMax`, bound it.
+   */
   #held: KeyEvent[] | null = null;
-  #heldBytes = 0;
   /** The running command's changes, keyed by database and key, in the order in which they happened. */
   readonly #changes = new Map<string, Change>();
 
@@ -80,7 +81,6 @@ export class KeyEvents {
   /** Starts buffering keyspace events, until `endHold` delivers them or discards them after a rollback. */
   hold(): void {
     this.#held = [];
-    this.#heldBytes = 0;
   }
 
   endHold(delivers: boolean): void {
@@ -124,12 +124,8 @@ export class KeyEvents {
 
   /** @internal Delivers an event, or buffers it while its write may still be rolled back. */
   emit(event: KeyEvent): void {
-    if (this.#held === null) {
-      this.#deliver(event);
-      return;
-    }
-    this.#heldBytes += eventBytes + event.key.length;
-    if (this.#heldBytes <= heldBytesMax) this.#held.push(event);
+    if (this.#held === null) this.#deliver(event);
+    else this.#held.push(event);
   }
 }
 

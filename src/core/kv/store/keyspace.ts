@@ -10,7 +10,7 @@ import { assert, assertPresent, type ByteString } from '../../base/index.ts';
 import { databaseCount } from '../arguments/database-number.ts';
 import { firstRuleSet, type RuleSet } from '../rule-sets.ts';
 import { Ownership } from '../values/ownership.ts';
-import type { KeyEvents } from './key-events.ts';
+import { eventBytes, type KeyEvents } from './key-events.ts';
 import { ObservedKeys } from './observed-keys.ts';
 import { Draws } from './random.ts';
 import { RecentWrites, writeHash } from './recent-writes.ts';
@@ -60,6 +60,8 @@ export class Keyspace implements DatabaseOwner {
   trialEndSteps: number | null = null;
   /** @internal */
   isFull = false;
+  /** @internal */
+  writtenKeyBytes = 0;
   /** The key count above which a database uses many hash tables. Tests lower it. Must be equal on all nodes. */
   readonly keysInOneMapMax: number;
   /** The databases, indexed by number. Those not used yet are undefined. */
@@ -134,9 +136,10 @@ export class Keyspace implements DatabaseOwner {
     for (let at = 0; at < used.length; at += 1) (used[at] as Store).removeExpired();
   }
 
-  /** @internal Records a write to a key, for WATCH. */
+  /** @internal Records a write to a key, for WATCH and for the limit on a script's keyspace events. */
   noteWrite(database: number, key: ByteString): void {
     const { recentWrites, observedKeys } = this;
+    this.writtenKeyBytes += eventBytes + key.length;
     if (this.rules.watchesEveryWrite) recentWrites.add(writeHash(database, key));
     if (observedKeys.size > 0) observedKeys.written(database, key, recentWrites.count);
   }

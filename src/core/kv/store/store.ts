@@ -68,6 +68,11 @@ export interface DatabaseOwner {
   readonly trialEndSteps: number | null;
   /** @internal True if the memory limit was already reached when the node began to apply the current log entry. */
   readonly isFull: boolean;
+  /**
+   * @internal The size of one keyspace event for each write to a key so far, even while notifications are off. The
+   * total is not replicated, but what a command adds to it is the same on every node.
+   */
+  readonly writtenKeyBytes: number;
   /** @internal */
   beginUndo(): void;
   /** @internal */

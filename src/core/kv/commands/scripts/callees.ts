@@ -3,8 +3,9 @@
 import type { ByteString } from '../../../base/index.ts';
 import type { CommandSpec, FindCommand } from '../../command-spec/command.ts';
 import { copiedSlice } from '../../encoding/detached-slice.ts';
+import type { RuleSet } from '../../rule-sets.ts';
 import { type ScriptCost, scriptCostOf } from './command-steps.ts';
-import { costOfUnknown, plainCommands } from './plain-commands.ts';
+import { costOfUnknown, type PlainCommand, plainCommands } from './plain-commands.ts';
 
 /** What a name in redis.call stands for. Specs have many shapes, so V8 reads these copies of their fields faster. */
 export interface Callee {
@@ -12,6 +13,8 @@ export interface Callee {
   readonly name: string;
   /** Undefined unless the state machine has this command. */
   readonly spec: CommandSpec | undefined;
+  /** Undefined unless scripts have their own implementation of this command. */
+  readonly plain: PlainCommand | undefined;
   readonly cost: ScriptCost;
   /** True if scripts may call `spec`. They can call only commands that exist in Redis, and not all of those. */
   readonly isCallable: boolean;
@@ -23,11 +26,16 @@ export interface Callee {
 /** The most spellings of command names that are remembered. A script could try every mix of upper and lower case. */
 const spellingsMax = 1024;
 
+/** The commands that scripts can call only since Redis 7.2. In a script they never wait. */
+const callableSince72 = new Set('blpop brpop blmove brpoplpush bzpopmin bzpopmax wait'.split(' '));
+
 export class Callees {
+  readonly #rules: RuleSet;
   readonly #find: FindCommand;
   readonly #bySpelling = new Map<ByteString, Callee>();
 
-  constructor(find: FindCommand) {
+  constructor(find: FindCommand, rules: RuleSet) {
+    this.#rules = rules;
     this.#find = find;
   }
 
@@ -38,12 +46,15 @@ export class Callees {
   #lookUp(spelling: ByteString): Callee {
     const name = spelling.toLowerCase();
     const spec = this.#find(name);
-    const cost = (spec ?? plainCommands.get(name))?.cost;
+    const isTooNew = !this.#rules.runsScriptsAs72 && callableSince72.has(name);
+    const plain = isTooNew ? undefined : plainCommands.get(name);
+    const cost = (spec ?? plain)?.cost;
     const callee = {
       name,
       spec,
+      plain,
       cost: scriptCostOf(cost ?? costOfUnknown(name)),
-      isCallable: spec?.since !== undefined && !spec.isRefusedInScripts,
+      isCallable: spec?.since !== undefined && !spec.isRefusedInScripts && !isTooNew,
       isWrite: spec?.kind === 'write',
       readsStreams: name.startsWith('xread'),
     };

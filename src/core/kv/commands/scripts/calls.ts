@@ -1,5 +1,6 @@
 /** What calls of scripts (EVAL) and of functions (FCALL) have in common. */
 
+import { errorReply } from '../../../base/index.ts';
 import type { Args } from '../../arguments/arguments.ts';
 import { basesOf, keysAfterCount } from '../../command-spec/command.ts';
 import type { RunScope } from './redis-engine.ts';
@@ -15,6 +16,10 @@ export const writingCall = {
   access: 'RW access update',
   cost: { elements: null, multiplies: true },
 } as const;
+
+export const mayWriteReply = errorReply(
+  'ERR Can not execute a script with write flag using *_ro command.',
+);
 
 export interface Call {
   readonly keys: Args;

@@ -6,6 +6,7 @@
 import type { ByteString } from '../../../base/index.ts';
 import { compileSteps, type Prototype } from '../../../lua/index.ts';
 import type { Store } from '../../store/store.ts';
+import type { DeclaredFlags } from './script-header.ts';
 
 /** The capacity of the compiled-code cache: enough for as many scripts and function libraries as can be stored. */
 export const compiledTextsMax = 2000;
@@ -26,8 +27,7 @@ export function chargeCompiling({ scripts, owner }: Store, text: ByteString): vo
 export interface Script {
   readonly sha: string;
   readonly program: Prototype;
-  /** True when the script declares the `no-writes` flag. */
-  readonly isReadOnly: boolean;
+  readonly flags: DeclaredFlags;
 }
 
 /** Maps each kind of Lua source (EVAL script or function library) to its compiled type. */

@@ -18,7 +18,7 @@ import { globMatcher, matchesGlob } from '../../store/glob.ts';
 import type { Store } from '../../store/store.ts';
 import { WorkMeter } from '../../store/work-meter.ts';
 import { withSubcommands } from '../subcommands.ts';
-import { beginCall, readingCall, writingCall } from './calls.ts';
+import { beginCall, mayWriteReply, readingCall, writingCall } from './calls.ts';
 import { chargeCompiling } from './compiled-texts.ts';
 import type { FunctionRunner } from './function-runner.ts';
 import { readLibraryHeader } from './library-header.ts';
@@ -71,17 +71,15 @@ export function functionCommands(runner: (store: Store) => FunctionRunner): read
 function runCall(runner: FunctionRunner, args: Args, scope: RunScope): Reply {
   const [wanted = '', digits = '', ...words] = args;
   const { store, nowMs, isReadOnly } = scope;
-  const { name, library, flags } =
-    store.scripts.libraries.find(wanted) ?? refuseCommand('ERR Function not found');
+  const found = store.scripts.libraries.find(wanted) ?? refuseCommand('ERR Function not found');
   const count = Number(parseInt64(digits) ?? refuseCommand('ERR Bad number of keys provided'));
   if (count > words.length)
     return refuseCommand("ERR Number of keys can't be greater than number of args");
   if (count < 0) return refuseCommand("ERR Number of keys can't be negative");
-  const neverWrites = flags.includes('no-writes');
-  if (isReadOnly && !neverWrites)
-    return refuseCommand('ERR Can not execute a script with write flag using *_ro command.');
+  const neverWrites = found.flags.includes('no-writes');
+  if (isReadOnly && !neverWrites) return mayWriteReply;
   const call = beginCall(words, count, scope);
-  return runner.run(library, name, call, { store, nowMs, isReadOnly: neverWrites });
+  return runner.run(found, call, { store, nowMs, isReadOnly: neverWrites });
 }
 
 type Run = (store: Store, args: Args, runner: FunctionRunner) => Reply;

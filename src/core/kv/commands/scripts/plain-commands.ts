@@ -1,10 +1,11 @@
-/** PING, ECHO, SELECT, TIME and (S)PUBLISH for Lua scripts. The server has separate implementations for clients. */
+/** PING, ECHO, SELECT, TIME, WAIT and (S)PUBLISH for Lua scripts. The server has separate implementations for clients. */
 
 import {
   arrayReply,
   bulkReply,
   errorReply,
   integerReply,
+  notAnIntegerReply,
   okReply,
   type Reply,
 } from '../../../base/index.ts';
@@ -12,6 +13,7 @@ import { ScriptLimitError } from '../../../lua/index.ts';
 import type { Args } from '../../arguments/arguments.ts';
 import { findDatabase } from '../../arguments/database-number.ts';
 import type { CommandCost, ScriptTrait } from '../../command-spec/command-cost.ts';
+import { parseInt64 } from '../../numbers/integers.ts';
 import type { Store } from '../../store/store.ts';
 import { sortSteps } from '../keys/sort-command.ts';
 import type { JudgedCommand } from '../users/permissions.ts';
@@ -37,7 +39,7 @@ interface PlainScope {
 
 type Run = (args: Args, scope: PlainScope) => Reply;
 
-interface PlainCommand extends JudgedCommand {
+export interface PlainCommand extends JudgedCommand {
   readonly argCount: readonly [min: number, max: number];
   readonly cost: CommandCost;
   readonly run: Run;
@@ -75,6 +77,14 @@ const all: readonly PlainCommand[] = [
     argCount: [0, 0],
     cost: { elements: null, inScripts: ['lookUp'] },
     run: (_args, { nowMs, store }) => timeReply(nowMs + (store.owner.dateAheadMs ?? 0)),
+  },
+  {
+    ...common,
+    name: 'wait',
+    categories: [],
+    argCount: [2, 2],
+    cost: { elements: null },
+    run: wait,
   },
   { ...publishing, name: 'publish', run: publishCommand(false) },
   { ...publishing, name: 'spublish', run: publishCommand(true) },
@@ -122,6 +132,14 @@ function publishCommand(isSharded: boolean): Run {
 function ping([text, ...others]: Args): Reply {
   if (others.length > 0) return errorReply("ERR wrong number of arguments for 'ping' command");
   return text === undefined ? { type: 'simple', text: 'PONG' } : bulkReply(text);
+}
+
+/** WAIT in a script never waits, as in Redis. It counts no followers, because only the leader knows how far they are. */
+function wait([count = '', timeout = '']: Args): Reply {
+  if (parseInt64(count) === null) return notAnIntegerReply;
+  const timeoutMs = parseInt64(timeout);
+  if (timeoutMs === null) return errorReply('ERR timeout is not an integer or out of range');
+  return timeoutMs < 0 ? errorReply('ERR timeout is negative') : integerReply(0);
 }
 
 /** Selects a database for the rest of the script. The calling client's selected database does not change. */

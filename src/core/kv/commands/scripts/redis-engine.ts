@@ -2,17 +2,22 @@
 
 import { type ByteString, errorReply, type Reply } from '../../../base/index.ts';
 import {
+  beforeNul,
   Engine,
   LuaError,
   type LuaTable,
   type LuaValue,
   ScriptLimitError,
   type ScriptLimits,
+  showValue,
 } from '../../../lua/index.ts';
 import type { FindCommand } from '../../command-spec/command.ts';
+import { outOfMemoryReply } from '../../costs/growth.ts';
 import type { RuleSet } from '../../rule-sets.ts';
 import type { Store } from '../../store/store.ts';
-import { redisLibrary, type ScriptScope } from './script-library.ts';
+import type { ScriptScope } from './called-commands.ts';
+import type { DeclaredFlags } from './script-header.ts';
+import { globalsOf, redisLibrary } from './script-library.ts';
 import { isTable, onOneLine, ReplyMaker } from './script-replies.ts';
 import { trialEnded } from './trial.ts';
 
@@ -29,19 +34,19 @@ export class RedisEngine {
   readonly ruleSet: number;
   #scope: ScriptScope | null = null;
 
-  /** `find` resolves the command names passed to redis.call. `extend` adds functions to the Lua `redis` table. */
+  /** `find` resolves the command names passed to redis.call. An engine for libraries has `extend`, which may add functions to the Lua `redis` table. */
   constructor(
     find: FindCommand,
     rules: RuleSet,
-    extend: (engine: Engine, redis: LuaTable) => void = () => {},
+    extend?: (engine: Engine, redis: LuaTable) => void,
   ) {
     // `#scope` is null while FUNCTION LOAD runs a library's top-level code, which must not call Redis commands.
     const scope = () => this.#scope ?? this.#refuseCalls();
     this.engine = new Engine(
       (engine) => {
-        const redis = redisLibrary(engine, scope, find, rules);
-        extend(engine, redis);
-        return { redis };
+        const redis = redisLibrary(engine, scope, find, rules, !extend || !rules.runsScriptsAs72);
+        extend?.(engine, redis);
+        return globalsOf(redis, rules);
       },
       { hasExactOperands: rules.hasExactOperands, isExact: rules.runsScriptsAs72 },
     );
@@ -71,7 +76,19 @@ export class RedisEngine {
    * (from version 2 of the rules in rule-sets.ts on), because Redis never kills a script that has written.
    * @throws trialEnded when a limit is reached during a trial, a first attempt with a small CPU budget (trial.ts)
    */
-  run(name: string, scope: RunScope, start: (limits: ScriptLimits) => LuaValue[]): Reply {
+  run(
+    name: string,
+    scope: RunScope,
+    declared: DeclaredFlags,
+    start: (limits: ScriptLimits) => LuaValue[],
+  ): Reply {
+    const { owner } = scope.store;
+    const allowsOom = owner.rules.runsScriptsAs72 ? allowsFullMemory(declared) : null;
+    if (owner.isFull && allowsOom === false) return outOfMemoryReply;
+    return this.#runUndoably(name, scope, () => this.#run(name, scope, allowsOom === true, start));
+  }
+
+  #runUndoably(name: string, scope: RunScope, run: () => Reply): Reply {
     const { owner } = scope.store;
     const isTrial = owner.trialEndSteps !== null;
     // A trial is a first attempt at a script with a small CPU budget (trial.ts). It needs no undo log here, because the
@@ -80,7 +97,7 @@ export class RedisEngine {
     if (mayUndo) owner.beginUndo();
     let isEnded = false;
     try {
-      return this.#run(name, scope, start);
+      return run();
     } catch (error) {
       if (!(error instanceof ScriptLimitError)) throw error;
       if (isTrial) throw trialEnded;
@@ -97,6 +114,7 @@ export class RedisEngine {
   #run(
     name: string,
     { store, nowMs, isReadOnly }: RunScope,
+    mayExceedMemory: boolean,
     start: (limits: ScriptLimits) => LuaValue[],
   ): Reply {
     const usedBytesMax = store.owner.usedBytes + store.owner.rules.grownBytesMax;
@@ -105,9 +123,10 @@ export class RedisEngine {
       nowMs,
       isReadOnly,
       usedBytesMax,
+      writtenKeyBytesBefore: store.owner.writtenKeyBytes,
       protocol: 2,
       publishedBytes: 0,
-      hasWritten: false,
+      mayExceedMemory,
     };
     try {
       const value = start(limitsOf(store))[0];
@@ -121,6 +140,11 @@ export class RedisEngine {
       this.engine.reset();
     }
   }
+}
+
+/** Returns whether a script runs when memory is full. Null if that depends on its first write. */
+function allowsFullMemory(flags: DeclaredFlags): boolean | null {
+  return flags && (flags.includes('allow-oom') || flags.includes('no-writes'));
 }
 
 function limitsOf({ owner: { rules, trialEndSteps }, scripts }: Store): ScriptLimits {
@@ -143,17 +167,20 @@ const messageBytesMax = 64 * 1024;
 
 /** Returns the message of a Lua error, including its Redis error prefix, such as ERR. */
 export function messageOf({ value }: LuaError, { interpreter }: Engine): ByteString {
-  const message = isTable(value) ? messageIn(value) : `ERR ${shown(value)}`;
-  return interpreter.meter.isStrict ? message.slice(0, messageBytesMax) : message;
+  const { isExact, meter } = interpreter;
+  const show = isExact ? showValue : showAsJavaScript;
+  const message = isTable(value) ? messageIn(value, show) : `ERR ${show(value)}`;
+  const short = meter.isStrict ? message.slice(0, messageBytesMax) : message;
+  return isExact ? beforeNul(short) : short;
 }
 
-function messageIn(error: LuaTable): ByteString {
+function messageIn(error: LuaTable, show: typeof showValue): ByteString {
   const message = error.get('err');
   return typeof message === 'string' || typeof message === 'number'
-    ? `${message}`
+    ? show(message)
     : 'ERR unknown error';
 }
 
-function shown(value: LuaValue): string {
+function showAsJavaScript(value: LuaValue): string {
   return value === undefined ? 'nil' : String(value);
 }

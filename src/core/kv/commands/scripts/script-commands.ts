@@ -91,5 +91,5 @@ function run(findRunner: FindRunner, source: Source, args: Args, scope: RunScope
 /** Returns false only if the script's shebang line declares the `no-writes` flag. */
 function mayWrite(body: ByteString): boolean {
   const header = readHeader(body);
-  return 'type' in header || !header.isReadOnly;
+  return 'type' in header || !header.flags?.includes('no-writes');
 }

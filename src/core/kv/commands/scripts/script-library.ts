@@ -1,6 +1,6 @@
 /** The `redis` table that scripts see: redis.call, redis.pcall, the reply helpers and the constants. */
 
-import { type ByteString, errorReply, type Reply, valueBytesMax } from '../../../base/index.ts';
+import { type ByteString, valueBytesMax } from '../../../base/index.ts';
 import {
   type Engine,
   type Library,
@@ -9,53 +9,15 @@ import {
   type LuaValue,
   ScriptLimitError,
   sha1,
+  toNumber,
+  toText,
 } from '../../../lua/index.ts';
 import type { Args } from '../../arguments/arguments.ts';
-import {
-  arityUnder,
-  type CommandSpec,
-  type FindCommand,
-  hasRightArity,
-  mayGrowMemory,
-} from '../../command-spec/command.ts';
-import { outOfMemoryReply } from '../../costs/growth.ts';
-import { isLimitReply } from '../../replies/refusal.ts';
+import type { FindCommand } from '../../command-spec/command.ts';
 import type { RedisVersion, RuleSet } from '../../rule-sets.ts';
-import type { Store } from '../../store/store.ts';
-import type { User } from '../../store/user.ts';
-import { hasBlockBeforeStreams } from '../keyword-search.ts';
-import { denialOf, type JudgedCommand } from '../users/permissions.ts';
-import { mayWait } from '../waiting.ts';
-import { type Callee, Callees } from './callees.ts';
-import { aclCheckSteps, commandSteps } from './command-steps.ts';
-import { plainCommands, refuseWrite } from './plain-commands.ts';
-import { field, type ScriptProtocol, showDouble, toLua } from './script-replies.ts';
-
-export interface ScriptScope {
-  /** The selected database. */
-  store: Store;
-  readonly nowMs: number;
-  readonly isReadOnly: boolean;
-  /** The script is aborted when the store's memory use exceeds this. */
-  readonly usedBytesMax: number;
-  protocol: ScriptProtocol;
-  publishedBytes: number;
-  hasWritten: boolean;
-}
-
-/** Non-data commands that Redis forbids in scripts. Data commands set `isRefusedInScripts` in their specs. */
-const refusedNames = new Set(
-  (
-    'acl asking auth bgrewriteaof bgsave client cluster config debug discard eval eval_ro evalsha ' +
-    'evalsha_ro exec failover fcall fcall_ro function hello latency module monitor multi psubscribe ' +
-    'psync punsubscribe quit replicaof reset role save script shutdown slaveof slowlog ssubscribe ' +
-    'subscribe sunsubscribe sync unsubscribe unwatch watch'
-  ).split(' '),
-);
-
-const unknown = errorReply('ERR Unknown Redis command called from script');
-const refused = errorReply('ERR This Redis command is not allowed from script');
-const wrongArity = errorReply('ERR Wrong number of args calling Redis command from script');
+import { checkPermission, runCharged, type ScriptScope } from './called-commands.ts';
+import { Callees } from './callees.ts';
+import { asCText, field, showDouble, toLua, withoutLineEnds } from './script-replies.ts';
 
 /** An upper bound on the length of command names. Looking up a longer name costs a script extra execution steps. */
 const nameBytesMax = 32;
@@ -63,11 +25,14 @@ const nameBytesMax = 32;
 /** The fixed cost of redis.sha1hex in script execution steps, for hashing the final SHA-1 block. */
 const hashSteps = 100;
 
-const constants = {
+const logLevels = {
   LOG_DEBUG: 0,
   LOG_VERBOSE: 1,
   LOG_NOTICE: 2,
   LOG_WARNING: 3,
+};
+
+const replicationFlags = {
   REPL_NONE: 0,
   REPL_AOF: 1,
   REPL_SLAVE: 2,
@@ -80,19 +45,68 @@ function versionConstants(version: RedisVersion) {
   return { REDIS_VERSION: version, REDIS_VERSION_NUM: number };
 }
 
-/** Builds the `redis` table. `scope` returns the running script's context, and `find` looks up a command. */
+/**
+ * Builds the `redis` table. `scope` returns the running script's context, and `find` looks up a command. A library of
+ * functions gets the table without the members that only EVAL has.
+ */
 export function redisLibrary(
   engine: Engine,
   scope: () => ScriptScope,
   find: FindCommand,
   rules: RuleSet,
+  isForEval: boolean,
 ): LuaTable {
-  const { interpreter } = engine;
-  const raise = (text: string): never => {
-    throw new LuaError(errorTable(engine, text), interpreter.place);
+  const { call, pcall, acl_check_cmd } = callFunctions(
+    engine,
+    scope,
+    new Callees(find, rules),
+    rules,
+  );
+  // Old logs need the members in this order, which `pairs` can show.
+  const functions: Library = {
+    call,
+    pcall,
+    error_reply: (args) => [reply(engine, args, (text) => errorText(asCText(text, rules)))],
+    status_reply: (args) => [reply(engine, args, null)],
+    sha1hex: (args) => [hash(engine, args, rules)],
+    setresp: (args) => {
+      if (args.length !== 1) raise(engine, 'redis.setresp() requires one argument.');
+      const version = intOf(engine, args[0], rules);
+      if (version !== 2 && version !== 3) return raise(engine, 'RESP version must be 2 or 3.');
+      scope().protocol = version;
+      return [];
+    },
+    log: (args) => log(engine, args, rules),
+    // No-ops: the log always replicates the script itself, and there is no debugger.
+    ...(isForEval && { replicate_commands: () => [true] }),
+    set_repl: (args) => (rules.runsScriptsAs72 ? checkReplication(engine, args, rules) : []),
+    ...(isForEval && { breakpoint: () => [false], debug: () => [] }),
+    ...(rules.runsScriptsAs72 && { acl_check_cmd }),
   };
-  const callees = new Callees(find);
-  const run = (values: readonly LuaValue[]): LuaValue => {
+  return engine.library(functions, {
+    ...logLevels,
+    ...replicationFlags,
+    ...versionConstants(rules.redisVersion),
+  });
+}
+
+/** Builds the `redis` table that a library's top-level code sees during FUNCTION LOAD, less `register_function`. */
+export function loadingLibrary(engine: Engine, rules: RuleSet): LuaTable {
+  const constants = { ...logLevels, ...versionConstants(rules.redisVersion) };
+  const table = engine.library({ log: (args) => log(engine, args, rules) }, constants);
+  table.metatable = engine.strictMetatable();
+  return table;
+}
+
+/** Returns the globals that name the `redis` table. Valkey calls it `server` too. */
+export function globalsOf(redis: LuaTable, rules: RuleSet): Readonly<Record<string, LuaTable>> {
+  return rules.runsScriptsAs72 ? { redis, server: redis } : { redis };
+}
+
+/** Returns the functions whose arguments are a command. */
+function callFunctions(engine: Engine, scope: () => ScriptScope, callees: Callees, rules: RuleSet) {
+  const { interpreter } = engine;
+  const run = (values: readonly LuaValue[], handle: typeof runCharged): LuaValue => {
     if (values.length === 0)
       return errorTable(engine, 'Please specify at least one argument for this redis lib call');
     const name = wordOf(engine, values[0], rules);
@@ -101,50 +115,59 @@ export function redisLibrary(
       return errorTable(engine, 'Lua redis lib command arguments must be strings or integers');
     if (name.length > nameBytesMax) interpreter.meter.surcharge(name.length >> 2);
     const running = scope();
-    const reply = runCharged(engine, running, callees.get(name), name, args);
-    return toLua(engine, reply, running.protocol);
+    const reply = handle(engine, running, callees.get(name), name, args);
+    const value = toLua(engine, reply, running.protocol);
+    if (reply.type === 'error' && handle === runCharged && rules.runsScriptsAs72)
+      (value as LuaTable).set('ignore_error_stats_update', true);
+    return value;
   };
-  const functions: Library = {
-    call: (args) => {
-      const value = run(args);
-      const isError = typeof value === 'object' && 'get' in value && value.get('err') !== undefined;
-      if (isError) throw new LuaError(value, interpreter.place);
-      return [value];
-    },
-    pcall: (args) => [run(args)],
-    error_reply: (args) => [reply(engine, args, errorText)],
-    status_reply: (args) => [reply(engine, args, null)],
-    sha1hex: (args) => {
-      if (args.length !== 1) raise('wrong number of arguments');
-      const text = engine.check.text(args, 1);
-      interpreter.meter.spendSteps(text.length);
-      interpreter.meter.surcharge(hashSteps);
-      return [sha1(text)];
-    },
-    setresp: (args) => {
-      if (args.length !== 1) raise('redis.setresp() requires one argument.');
-      const [version] = args;
-      if (version !== 2 && version !== 3) return raise('RESP version must be 2 or 3.');
-      scope().protocol = version;
-      return [];
-    },
-    log: (args) => {
-      if (args.length < 2) raise('redis.log() requires two arguments or more.');
-      const level =
-        typeof args[0] === 'number'
-          ? args[0]
-          : raise('First argument must be a number (log level).');
-      if (level < constants.LOG_DEBUG || level > constants.LOG_WARNING)
-        raise('Invalid debug level.');
-      return [];
-    },
-    // No-ops: the log always replicates the script itself, and there is no debugger.
-    replicate_commands: () => [true],
-    set_repl: () => [],
-    breakpoint: () => [false],
-    debug: () => [],
+  const unlessError = (value: LuaValue): LuaValue => {
+    const isError = typeof value === 'object' && 'get' in value && value.get('err') !== undefined;
+    if (isError) throw new LuaError(value, interpreter.place);
+    return value;
   };
-  return engine.library(functions, { ...constants, ...versionConstants(rules.redisVersion) });
+  return {
+    call: (args) => [unlessError(run(args, runCharged))],
+    pcall: (args) => [run(args, runCharged)],
+    acl_check_cmd: (args) => [unlessError(run(args, checkPermission)) === 1],
+  } satisfies Library;
+}
+
+function raise(engine: Engine, text: string): never {
+  throw new LuaError(errorTable(engine, text), engine.interpreter.place);
+}
+
+/** Converts an argument as C's cast to `int` does on x86-64. Undefined if it is not a number. */
+function intOf({ interpreter }: Engine, value: LuaValue, rules: RuleSet): number | undefined {
+  if (!rules.runsScriptsAs72) return typeof value === 'number' ? value : undefined;
+  const number = toNumber(interpreter, value);
+  if (number === undefined) return undefined;
+  return Math.abs(number) < 2 ** 31 ? number | 0 : -(2 ** 31);
+}
+
+function hash(engine: Engine, args: LuaValue[], rules: RuleSet): ByteString {
+  const { meter } = engine.interpreter;
+  if (args.length !== 1) raise(engine, 'wrong number of arguments');
+  const text = rules.runsScriptsAs72 ? (toText(meter, args[0]) ?? '') : engine.check.text(args, 1);
+  meter.spendSteps(text.length);
+  meter.surcharge(hashSteps);
+  return sha1(text);
+}
+
+function log(engine: Engine, args: readonly LuaValue[], rules: RuleSet): LuaValue[] {
+  if (args.length < 2) raise(engine, 'redis.log() requires two arguments or more.');
+  const level =
+    intOf(engine, args[0], rules) ?? raise(engine, 'First argument must be a number (log level).');
+  if (level < logLevels.LOG_DEBUG || level > logLevels.LOG_WARNING)
+    raise(engine, 'Invalid debug level.');
+  return [];
+}
+
+function checkReplication(engine: Engine, args: readonly LuaValue[], rules: RuleSet): LuaValue[] {
+  if (args.length !== 1) raise(engine, 'redis.set_repl() requires one argument.');
+  if ((intOf(engine, args[0], rules) ?? 0) & ~replicationFlags.REPL_ALL)
+    raise(engine, 'Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.');
+  return [];
 }
 
 function errorTable(engine: Engine, text: string): LuaTable {
@@ -171,14 +194,7 @@ function errorText(text: ByteString): ByteString {
   const plain = text.startsWith('-') ? text.slice(1) : text;
   const at = plain.indexOf(' ');
   const [code, message] = at === -1 ? ['ERR', plain] : [plain.slice(0, at), plain.slice(at + 1)];
-  let [start, end] = [0, message.length];
-  while (isLineEnd(message[start])) start += 1;
-  while (end > start && isLineEnd(message[end - 1])) end -= 1;
-  return `${code} ${message.slice(start, end)}`;
-}
-
-function isLineEnd(char: string | undefined): boolean {
-  return char === '\r' || char === '\n';
+  return `${code} ${withoutLineEnds(message.replace(/^[\r\n]+/, ''))}`;
 }
 
 /** Converts an argument of redis.call to a string. Returns undefined if it is invalid. */
@@ -223,93 +239,3 @@ function checkSize(wordCount: number, bytes: number): void {
     `the script was ended since it called a command with more than ${limit}`,
   );
 }
-
-/** Runs a command, and charges the script for it. `spelling` is the command's name as the script gave it. */
-function runCharged(
-  { interpreter: { meter } }: Engine,
-  scope: ScriptScope,
-  callee: Callee,
-  spelling: ByteString,
-  args: Args,
-): Reply {
-  const { store } = scope;
-  const { scripts, owner } = store;
-  meter.spendSteps(commandSteps(store, callee.cost, args));
-  if (owner.users.actor) meter.spendSteps(aclCheckSteps(store, callee.spec, args));
-  const { spentSteps } = scripts;
-  const reply = callee.isCallable
-    ? runCommand(scope, callee, spelling, args)
-    : runPlainCommand(scope, callee, args);
-  // The command added its execution steps to the node-wide counter. Charge them to this script instead.
-  const meteredSteps = scripts.spentSteps - spentSteps;
-  scripts.spentSteps = spentSteps;
-  meter.spendSteps(meteredSteps);
-  return reply;
-}
-
-function runCommand(scope: ScriptScope, callee: Callee, spelling: ByteString, args: Args): Reply {
-  const { store } = scope;
-  const { owner } = store;
-  const { rules } = owner;
-  const spec = callee.spec as CommandSpec;
-  if (rules.unknownToScripts.includes(callee.name)) return unknown;
-  if (!hasRightArity(arityUnder(rules, spec), args.length)) return wrongArity;
-  const denied = denialFor(store, spec, args);
-  if (denied) return denied;
-  const refusal = callee.isWrite && beginWrite(scope, spec, args);
-  if (refusal) return refusal;
-  if (
-    callee.readsStreams &&
-    (rules.parsesKeywords ? mayWait({ spec, args }) : hasBlockBeforeStreams(args))
-  )
-    return errorReply(`ERR ${spelling} command is not allowed with BLOCK option from scripts`);
-  const reply = spec.check?.(args, rules) ?? spec.run(store, args, scope.nowMs);
-  if (reply.type === 'error' && isLimitReply(reply) && rules.undoesEndedScripts)
-    throw new ScriptLimitError(
-      `the script was ended at a limit: ${reply.text.replace(/^ERR /, '')}`,
-    );
-  if (owner.usedBytes <= scope.usedBytesMax) return reply;
-  throw new ScriptLimitError(
-    `the script was ended since it stored more than ${rules.grownBytesMax} bytes`,
-  );
-}
-
-/** Returns the error if the script may not run a write command now. */
-function beginWrite(scope: ScriptScope, spec: CommandSpec, args: Args): Reply | null {
-  const { store, isReadOnly, hasWritten } = scope;
-  if (isReadOnly) return refuseWrite(store, spec.name, args);
-  // As in Redis, only a script's first write can fail with OOM.
-  if (store.owner.isFull && !hasWritten && mayGrowMemory({ spec, args })) return outOfMemoryReply;
-  scope.hasWritten = true;
-  return null;
-}
-
-function runPlainCommand(scope: ScriptScope, { name, spec }: Callee, args: Args): Reply {
-  if (spec?.isRefusedInScripts) return refused;
-  const command = plainCommands.get(name);
-  if (!command) return refusedNames.has(name) ? refused : unknown;
-  const [countMin, countMax] = command.argCount;
-  if (args.length < countMin || args.length > countMax) return wrongArity;
-  return denialFor(scope.store, command, args) ?? command.run(args, scope);
-}
-
-function denialFor(store: Store, command: JudgedCommand, args: Args): Reply | null {
-  const { actor, readers } = store.owner.users;
-  if (!actor && !readers) return null;
-  const deny = (user: User) => denialOf(user, command, args, store.owner.rules);
-  const user = readers ? readers.users.find(deny) : actor;
-  if (!user) return null;
-  readers?.onDenied(user);
-  const denial = deny(user);
-  return denial && deniedReplies[denial.reason];
-}
-
-const deniedReplies = {
-  command: errorReply("ERR The user executing the script can't run this command or subcommand"),
-  key: errorReply(
-    "ERR The user executing the script can't access at least one of the keys mentioned in the command arguments",
-  ),
-  channel: errorReply(
-    "ERR The user executing the script can't publish to the channel mentioned in the command",
-  ),
-};

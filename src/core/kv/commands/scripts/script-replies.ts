@@ -1,8 +1,10 @@
-/** Converts Redis replies to Lua values, and a script's return value to a Redis reply, as Redis 7.0 does. */
+/** Converts Redis replies to Lua values, and a script's return value to a Redis reply, as Redis does. */
 
 import {
   arrayReply,
   type ByteString,
+  bigNumberReply,
+  booleanReply,
   bulkReply,
   doubleReply,
   errorReply,
@@ -11,10 +13,12 @@ import {
   nullReply,
   type Reply,
   type Resp3Array,
+  textReply,
   unreachable,
   valueBytesMax,
 } from '../../../base/index.ts';
 import {
+  beforeNul,
   type Engine,
   type LuaTable,
   type LuaValue,
@@ -149,28 +153,32 @@ export class ReplyMaker {
       return bulkReply(this.#counted(value));
     }
     if (typeof value === 'number') return integerReply(toReplyInteger(value));
+    if (typeof value === 'boolean' && this.#protocol === 3)
+      return this.#rules.runsScriptsAs72 ? booleanReply(value) : integerReply(Number(value));
     if (value === true) return integerReply(1);
-    if (value === false && this.#protocol === 3) return integerReply(0);
     if (!isTable(value)) return nullReply;
     return depth > replyDepthMax ? tooDeep : this.#fromTable(value, depth + 1);
   }
 
   #fromTable(table: LuaTable, depth: number): Reply {
     const error = table.get('err');
-    if (typeof error === 'string') return errorReply(this.#line(error));
+    if (typeof error === 'string')
+      return errorReply(this.#line(error, this.#rules.runsScriptsAs72));
     const status = table.get('ok');
     if (typeof status === 'string') return { type: 'simple', text: this.#line(status) };
     const double = table.get('double');
+    if (Number.isNaN(double) && this.#rules.runsScriptsAs72) return doubleReply('nan');
     if (typeof double === 'number')
       return doubleReply(showDouble(this.#engine, double, this.#rules));
     const bigNumber = table.get('big_number');
     if (typeof bigNumber === 'string') {
       this.#engine.interpreter.meter.surcharge(bigNumber.length);
-      return bulkReply(onOneLine(this.#counted(bigNumber)));
+      const digits = onOneLine(this.#counted(bigNumber));
+      return this.#rules.runsScriptsAs72 ? bigNumberReply(digits) : bulkReply(digits);
     }
     const verbatim = table.get('verbatim_string');
-    const text = isTable(verbatim) ? verbatim.get('string') : undefined;
-    if (typeof text === 'string') return bulkReply(this.#counted(text));
+    const text = isTable(verbatim) && this.#verbatim(verbatim);
+    if (text) return text;
     const map = table.get('map');
     if (isTable(map)) return mapReply(this.#pairsOf(map, depth));
     const set = table.get('set');
@@ -182,9 +190,18 @@ export class ReplyMaker {
     return arrayReply(items);
   }
 
-  #line(text: ByteString): ByteString {
+  #verbatim(table: LuaTable): Reply | null {
+    const [text, format] = [table.get('string'), table.get('format')];
+    if (typeof text !== 'string') return null;
+    if (!this.#rules.runsScriptsAs72) return bulkReply(this.#counted(text));
+    if (typeof format !== 'string') return null;
+    return textReply(this.#counted(text), beforeNul(format.slice(0, 3)).padEnd(3));
+  }
+
+  #line(text: ByteString, isTrimmed = false): ByteString {
     this.#engine.interpreter.meter.spendSteps(text.length);
-    return onOneLine(this.#counted(text));
+    const line = asCText(this.#counted(text), this.#rules);
+    return onOneLine(isTrimmed ? withoutLineEnds(line) : line);
   }
 
   /**
@@ -215,6 +232,18 @@ export class ReplyMaker {
     }
     return keys;
   }
+}
+
+/** Ends a text at its first NUL, where Redis handles it as a string of C. */
+export function asCText(text: ByteString, rules: RuleSet): ByteString {
+  return rules.runsScriptsAs72 ? beforeNul(text) : text;
+}
+
+/** Removes CR and LF from the end of a text. A pattern for that could take quadratic time. */
+export function withoutLineEnds(text: ByteString): ByteString {
+  let end = text.length;
+  while (text[end - 1] === '\r' || text[end - 1] === '\n') end -= 1;
+  return text.slice(0, end);
 }
 
 /** Replaces CR and LF with spaces, as Redis does, because status and error replies must be a single line. */

@@ -5,7 +5,7 @@ import { compileSteps, LuaError, ScriptLimitError, sha1 } from '../../../lua/ind
 import type { FindCommand } from '../../command-spec/command.ts';
 import type { RuleSet } from '../../rule-sets.ts';
 import type { Store } from '../../store/store.ts';
-import type { Call } from './calls.ts';
+import { type Call, mayWriteReply } from './calls.ts';
 import {
   type CompiledTexts,
   chargeCompiling,
@@ -40,16 +40,16 @@ export class ScriptRunner {
   }
 
   #compile({ owner, scripts }: Store, body: ByteString): Script | Reply {
-    const header = readHeader(body);
+    const header = readHeader(body, owner.rules);
     if ('type' in header) return header;
-    const { text, isReadOnly } = header;
+    const { text, flags } = header;
     try {
       return this.#texts.use('script', this.#redis.ruleSet, body, () => {
         // Compiling cannot be interrupted, so the peers must be warned of a long text beforehand.
         if (scripts.spentSteps + compileSteps(body) > (owner.trialEndSteps ?? Infinity))
           throw trialEnded;
         const program = this.#redis.engine.compile(text, scriptSource);
-        return { sha: sha1(body), program, isReadOnly };
+        return { sha: sha1(body), program, flags };
       });
     } catch (error) {
       if (error instanceof ScriptLimitError) return errorReply(`ERR ${error.message}`);
@@ -58,10 +58,14 @@ export class ScriptRunner {
     }
   }
 
-  run({ program, sha, isReadOnly }: Script, call: Call, scope: RunScope): Reply {
-    const own = isReadOnly ? { ...scope, isReadOnly } : scope;
+  run({ program, sha, flags }: Script, call: Call, scope: RunScope): Reply {
+    const { store } = scope;
+    const neverWrites = flags?.includes('no-writes') ?? false;
+    if (scope.isReadOnly && flags && !neverWrites && store.owner.rules.runsScriptsAs72)
+      return store.scripts.refusal?.('eval', []) ?? mayWriteReply;
+    const own = neverWrites ? { ...scope, isReadOnly: true } : scope;
     const { keys, args, seed } = call;
-    return this.#redis.run(sha, own, (limits) =>
+    return this.#redis.run(sha, own, flags, (limits) =>
       this.#redis.engine.run(program, { keys, args, seed, limits }),
     );
   }
