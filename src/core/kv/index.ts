@@ -79,7 +79,12 @@ export {
 export { matchesGlob, patternFinder } from './store/glob.ts';
 export { type KeyEvent, type KeyEventKind, KeyEvents } from './store/key-events.ts';
 export type { Keyspace } from './store/keyspace.ts';
-export type { ScriptRefusal } from './store/script-cache.ts';
+export {
+  type ScriptRefusal,
+  scriptBytesMax,
+  scriptsMax,
+  type UnsharedScripts,
+} from './store/script-cache.ts';
 export type { Store } from './store/store.ts';
 export {
   countWords,

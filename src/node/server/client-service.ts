@@ -191,6 +191,7 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     this.#seen = { lastApplied, leaderId, snapshot };
     if (this.health.followLeader()) this.#publishSentinelEvents();
     this.demotedPrimary.followLeader();
+    this.#router.scriptSharing.followReplica();
     this.waitingClients.turnEnded();
     this.lastSave.follow(snapshot.index);
     // Drop messages and keyspace events from log entries replayed after a restart: they predate the subscribers.

@@ -14,9 +14,11 @@ import type { PendingCommand, Router, WaitingRequest } from './client/pending-co
 import { redirectsReads } from './forward/cluster-redirects.ts';
 import { ForwardingSessions } from './forward/forwarding-sessions.ts';
 import { leaderWithAddress } from './forward/known-leader.ts';
+import type { ProxyContext } from './forward/leader-proxy.ts';
 import { LeaderRoutes } from './forward/leader-routes.ts';
 import { LeaderSearch } from './forward/leader-search.ts';
 import { replyTo } from './forward/outcome-reply.ts';
+import { ScriptSharing } from './forward/script-sharing.ts';
 import type { NodeContext } from './node-context.ts';
 import type { ConnectionTurns } from './sockets/connection-turns.ts';
 
@@ -25,11 +27,13 @@ export class CommandRouter implements Router {
   readonly #turns: ConnectionTurns;
   readonly #search: LeaderSearch;
   readonly #forwardingSessions = new ForwardingSessions();
+  readonly scriptSharing: ScriptSharing;
 
   constructor(node: NodeContext, turns: ConnectionTurns) {
     this.#node = node;
     this.#turns = turns;
     this.#search = new LeaderSearch(node);
+    this.scriptSharing = new ScriptSharing(node, () => this.#proxyContext());
   }
 
   /** Acts on the local replica's outcome: replies, blocks the client (as in BLPOP), or forwards to the leader. */
@@ -50,8 +54,9 @@ export class CommandRouter implements Router {
     if (isClosed || !this.#isForLeader(command, outcome)) {
       this.#returnSession(command);
       const reply = replyTo(outcome, (leader) => this.#redirection(command, leader));
-      command.resolve(reply);
-      this.#count(command, reply, nowMs);
+      const { wait } = this.scriptSharing;
+      if (wait && mayRunScriptAsRead(command)) void this.#resolveAfter(wait, command, reply);
+      else this.#resolve(command, reply, nowMs);
       return;
     }
     command.mayHaveHappened = outcome.type === 'uncertain';
@@ -82,8 +87,16 @@ export class CommandRouter implements Router {
     return null;
   }
 
-  /** Records statistics. Blocking commands count as 0 ms, because waiting for data is not server latency. */
-  #count(command: PendingCommand, reply: Reply, nowMs: number): void {
+  /** Holds back a reply until its script is cached, so that the client's next EVALSHA finds it on any node. */
+  async #resolveAfter(cached: Promise<void>, command: PendingCommand, reply: Reply): Promise<void> {
+    await cached;
+    this.#resolve(command, reply, performance.now());
+    command.origin.proceed();
+  }
+
+  /** Replies, and records statistics. Blocking commands count as 0 ms, because waiting for data is not server latency. */
+  #resolve(command: PendingCommand, reply: Reply, nowMs: number): void {
+    command.resolve(reply);
     const tookMs = command.mayWait ? 0 : nowMs - command.arrivedMs;
     if (this.#node.statistics.answered(command.name, tookMs, reply))
       this.#node.statistics.slowLog.add(command, tookMs);
@@ -120,9 +133,11 @@ export class CommandRouter implements Router {
     if (isForwardable && this.#isLeader) {
       command.session ??= this.#forwardingSessions.take(command.mayWait);
     }
-    const { runsScript, internalTo } = command.command.spec;
-    if ((runsScript || internalTo === 'EXEC') && command.isRepeatable)
+    if (mayRunScriptAsRead(command)) {
+      // This may be the node's first turn.
+      this.scriptSharing.followReplica();
       command.command = withCheckedCalls(this.#node.access.known, command.client, command.command);
+    }
     this.submitHere(command);
   }
 
@@ -141,8 +156,15 @@ export class CommandRouter implements Router {
   }
 
   newRoutes(client: ClientState): LeaderRoutes {
+    const { peers, known } = this.#node.access;
+    const access = { claims: () => peers.claimsOf(client.login), catchUp: () => known.catchUp() };
+    return new LeaderRoutes(Object.assign(this.#proxyContext(), { access }));
+  }
+
+  /** Returns what a proxy needs to reach the leader in this node's own name. */
+  #proxyContext(): ProxyContext {
     const { settings, access } = this.#node;
-    return new LeaderRoutes({
+    return {
       leaderAddress: () => this.#search.address(),
       memory: this.#node.clientMemory,
       turns: this.#turns,
@@ -152,14 +174,10 @@ export class CommandRouter implements Router {
       // Read lazily, because the credentials and TLS settings may change before the leader is dialled.
       login: () => access.peers.words(),
       onLoginRefused: (login) => access.peers.handleRefusal(login),
-      access: {
-        claims: () => access.peers.claimsOf(client.login),
-        catchUp: () => access.known.catchUp(),
-      },
       get tls() {
         return settings.tls;
       },
-    });
+    };
   }
 
   #redirection({ client, command, parts }: PendingCommand, leaderId: NodeId | null) {
@@ -168,4 +186,8 @@ export class CommandRouter implements Router {
     const leader = leaderWithAddress(leaderId, this.#node.addresses);
     return { follower: client.followerMode, leader, key };
   }
+}
+
+function mayRunScriptAsRead({ command: { spec }, isRepeatable }: PendingCommand): boolean {
+  return isRepeatable && (spec.runsScript !== undefined || spec.internalTo === 'EXEC');
 }

@@ -9,6 +9,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { type TestContext, test } from 'node:test';
 import { ConnectionMarks } from '../../../src/core/control/index.ts';
 import { sha1 } from '../../../src/core/lua/index.ts';
+import type { Message } from '../../../src/core/raft/index.ts';
 import { electionGraceMs } from '../../../src/node/server/client/demoted-primary.ts';
 import { leaderWaitMsMax } from '../../../src/node/server/forward/leader-proxy.ts';
 import type { Publication } from '../../../src/node/transport/index.ts';
@@ -74,6 +75,24 @@ test('SCRIPT on a kept connection fills and empties the cache that all nodes sha
   await atLeader.check([exists, [1]]);
   await kept.check(['script flush', '+OK'], [`evalsha ${sha1('return')} 0`, /^-NOSCRIPT/]);
   await atLeader.check([exists, [0]]);
+});
+
+test("an EVAL on a kept connection caches its script again after another client's SCRIPT FLUSH", async (t) => {
+  stopTime(t);
+  const { cluster, leader, follower, keep } = await start(t);
+  const [kept, atLeader] = [await keep(follower), await leader.connect(t)];
+  await kept.check(['eval return(1) 0', 1], ['get a', null]);
+  const late: Message[] = [];
+  cluster.shouldDrop = (message) => message.to === follower.id && late.push(message) > 0;
+  await atLeader.check(['script flush', '+OK']);
+  const { counters } = follower.service;
+  const before = counters.commandsProcessed;
+  kept.send('eval return(1) 0');
+  await follower.until(() => counters.commandsProcessed > before);
+  cluster.shouldDrop = () => false;
+  cluster.deliver(late);
+  assert.equal(await kept.value(), 1);
+  await atLeader.check([`evalsha ${sha1('return(1)')} 0`, 1]);
 });
 
 test('a script that waited for an election is not loaded if its user has lost the permission meanwhile', async (t) => {

@@ -14,6 +14,17 @@ export const scriptBytesMax = 16 * 1024 * 1024;
  */
 export type ScriptRefusal = (name: string, args: readonly ByteString[]) => Reply | null;
 
+/**
+ * The scripts that a node has run as reads, and that the replicated cache lacks. Only reads may consult them.
+ * @internal
+ */
+export interface UnsharedScripts {
+  get(sha: string): ByteString | undefined;
+  add(sha: string, body: ByteString): void;
+  delete(sha: string): void;
+  clear(): void;
+}
+
 /** An LRU cache of script sources, plus the other script state that all databases share. */
 export class ScriptCache {
   /** The libraries that FUNCTION LOAD added. */
@@ -31,6 +42,11 @@ export class ScriptCache {
    * @internal
    */
   refusal: ScriptRefusal | null = null;
+  /**
+   * Not replicated. Null unless a node serves clients.
+   * @internal
+   */
+  unshared: UnsharedScripts | null = null;
   readonly published = new Publications();
   /** The number of script runs so far, which gives each run a different random seed. */
   runCount: number;
@@ -56,6 +72,11 @@ export class ScriptCache {
     return this.#bodies.get(sha);
   }
 
+  /** @internal Like `get`, but a read outside the log also finds the unshared scripts. */
+  find(sha: string, isReading: boolean): ByteString | undefined {
+    return this.#bodies.get(sha) ?? (isReading ? this.unshared?.get(sha) : undefined);
+  }
+
   /** Returns whether a script is among the most recently used ones whose total size fits in `bytesMax`. */
   isRecent(sha: string, bytesMax: number): boolean {
     if (this.#bytes <= bytesMax) return this.#bodies.has(sha);
@@ -79,7 +100,10 @@ export class ScriptCache {
 
   /** Stores a script as the most recently used one. */
   use(sha: string, body: ByteString): void {
-    if (!this.#bodies.delete(sha)) this.#bytes += body.length;
+    if (!this.#bodies.delete(sha)) {
+      this.#bytes += body.length;
+      this.unshared?.delete(sha);
+    }
     this.#bodies.set(sha, body);
     while (this.size > scriptsMax || this.#bytes > scriptBytesMax) this.#evictOldest();
   }
@@ -88,12 +112,17 @@ export class ScriptCache {
   save(): () => void {
     const bodies = [...this.#bodies];
     return () => {
-      this.clear();
+      this.#clearBodies();
       for (const [sha, body] of bodies) this.use(sha, body);
     };
   }
 
   clear(): void {
+    this.#clearBodies();
+    this.unshared?.clear();
+  }
+
+  #clearBodies(): void {
     this.#bodies.clear();
     this.#bytes = 0;
   }

@@ -7,7 +7,6 @@
  * leadership can end at any moment before that.
  */
 
-import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { assertPresent, type ByteString, nullReply, type Reply } from '../../../core/base/index.ts';
 import {
@@ -23,7 +22,7 @@ import type { NodeId } from '../../../core/raft/index.ts';
 import type { Outcome } from '../../../core/replica/index.ts';
 import { isDeclaredWrite, isHelp, runWithRefusal } from '../forward/follower-service.ts';
 import { knownLeader, type MemberContext } from '../forward/known-leader.ts';
-import { noLeaderReply, readonlyReply } from '../forward/redirection.ts';
+import { readonlyReply } from '../forward/redirection.ts';
 import { type NodeRequest, ownRequest } from '../node-request.ts';
 import type { ClientState } from './client-state.ts';
 import type { CommandOrigin, PendingCommand } from './pending-command.ts';
@@ -46,8 +45,6 @@ export class DemotedPrimary {
   readonly #submit: (command: PendingCommand) => void;
   /** For each connection, the commands to submit again. The limit on its pipeline bounds them. */
   readonly #retries = new WeakMap<CommandOrigin, PendingCommand[]>();
-  /** The scripts of a command's EVAL calls that no leader has cached yet, because an election took too long. */
-  readonly #uncached = new WeakMap<PendingCommand, readonly ByteString[]>();
   #leaderId: NodeId | null = null;
   /** The wait for the latest election. Null from each change of leader until a command has to wait. */
   #wait: { readonly term: number; readonly endMs: number } | null = null;
@@ -102,18 +99,12 @@ export class DemotedPrimary {
     this.#retries.set(origin, commands);
     // A read may have been refused by a leader of whose end this node has not heard yet.
     if (commands[0]?.isRepeatable) await sleep(retryMs);
-    const tried = new Set<PendingCommand>();
     while (!origin.isClosed) {
-      const uncached = commands.find((one) => this.#uncached.has(one) && !tried.has(one));
       const write = commands.find(({ isRepeatable }) => !isRepeatable);
       const mustWait = origin.submittedCount > 0 || (this.#isBetweenLeaders() && this.#mayWait());
       if (mustWait) await sleep(retryMs);
       else if (write) write.turnIntoRead(await this.#readingSpecOf(write));
-      else if (!uncached) break;
-      else {
-        tried.add(uncached);
-        await this.#cacheAgain(uncached);
-      }
+      else break;
     }
     this.#retries.delete(origin);
     if (origin.isClosed) return;
@@ -141,7 +132,6 @@ export class DemotedPrimary {
     if (await this.#isAbortedByWatch(pending)) return { ...asRead(), run: () => nullReply };
     for (const { spec, args } of partsOf(pending).map(unwrapped)) {
       const [first = ''] = args;
-      if (spec.name === 'eval') await this.#cache(pending, first);
       if (spec.name === 'script' && /^(load|flush)$/i.test(first) && this.#mayForward(pending))
         replies.set(args.join(' '), await scriptAtLeader(pending, args));
     }
@@ -160,24 +150,6 @@ export class DemotedPrimary {
 
   #mayForward({ origin }: PendingCommand): boolean {
     return !origin.isClosed && !this.#isBetweenLeaders();
-  }
-
-  async #cache(pending: PendingCommand, body: ByteString): Promise<void> {
-    if (this.#isCached(body)) return;
-    const reply = this.#mayForward(pending) && (await scriptAtLeader(pending, ['load', body]));
-    if (!reply || reply === noLeaderReply)
-      this.#uncached.set(pending, [...(this.#uncached.get(pending) ?? []), body]);
-  }
-
-  async #cacheAgain(pending: PendingCommand): Promise<void> {
-    const bodies = this.#uncached.get(pending) ?? [];
-    this.#uncached.delete(pending);
-    for (const body of bodies) await this.#cache(pending, body);
-  }
-
-  #isCached(body: ByteString): boolean {
-    const sha = createHash('sha1').update(body, 'latin1').digest('hex');
-    return this.#node.replica.machine.keyspace.scripts.has(sha);
   }
 }
 
@@ -248,7 +220,10 @@ function subcommandsAsRead(spec: CommandSpec, replies: LeaderReplies): CommandSp
     const refusal = spec.checkSubcommand?.(args) ?? spec.check?.(args);
     if (refusal) return refusal;
     if (spec.subcommands && readingSubcommand.test(word)) return spec.run(store, args, nowMs);
-    return (spec.name === 'script' && replies.get(args.join(' '))) || readonlyReply;
+    const reply = spec.name === 'script' && replies.get(args.join(' '));
+    // The leader has flushed before this transaction ran, and so has missed the scripts that came earlier in it.
+    if (reply && reply.type !== 'error' && word === 'flush') store.scripts.unshared?.clear();
+    return reply || readonlyReply;
   };
   return { ...spec, kind: 'read', run };
 }

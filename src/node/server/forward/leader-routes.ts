@@ -7,7 +7,12 @@ import type { ByteString } from '../../../core/base/index.ts';
 import { LeaderProxy, type ProxiedCommand, type ProxyContext } from './leader-proxy.ts';
 
 /** The fields common to all forwarded admin commands. */
-const adminCommand = { database: 0, isRepeatable: true, session: null, mayHaveHappened: false };
+export const adminCommand = {
+  database: 0,
+  isRepeatable: true,
+  session: null,
+  mayHaveHappened: false,
+};
 
 export class LeaderRoutes {
   readonly #context: ProxyContext;

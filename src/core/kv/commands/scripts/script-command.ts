@@ -81,7 +81,11 @@ function run(runner: ScriptRunner, store: Store, [name = '', ...args]: Args): Re
     }
     case 'exists':
       return arrayReply(
-        args.map((hash) => integerReply(store.scripts.has(hash.toLowerCase()) ? 1 : 0)),
+        args.map((hash) =>
+          integerReply(
+            store.scripts.find(hash.toLowerCase(), store.owner.isReading) === undefined ? 0 : 1,
+          ),
+        ),
       );
     default:
       store.scripts.clear();

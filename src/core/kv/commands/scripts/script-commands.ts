@@ -7,7 +7,6 @@ import { type ByteString, errorReply, notAnIntegerReply, type Reply } from '../.
 import type { Args } from '../../arguments/arguments.ts';
 import type { CommandSpec } from '../../command-spec/command.ts';
 import { parseInt64 } from '../../numbers/integers.ts';
-import type { ScriptCache } from '../../store/script-cache.ts';
 import type { Store } from '../../store/store.ts';
 import { beginCall, readingCall, writingCall } from './calls.ts';
 import type { RunScope } from './redis-engine.ts';
@@ -28,7 +27,8 @@ interface Source {
   readonly name: string;
   readonly what: string;
   check(args: Args): Reply | null;
-  bodyOf(first: ByteString, scripts: Pick<ScriptCache, 'get'>): ByteString | undefined;
+  /** `find` looks up a cached script by its SHA-1. */
+  bodyOf(first: ByteString, find: (sha: string) => ByteString | undefined): ByteString | undefined;
 }
 
 const sources: readonly Source[] = [
@@ -37,7 +37,7 @@ const sources: readonly Source[] = [
     name: 'evalsha',
     what: 'the cached script with the given SHA-1',
     check: (args) => (args[0]?.length === shaDigits ? checkKeyCount(args) : noScript),
-    bodyOf: (hash, scripts) => scripts.get(hash.toLowerCase()),
+    bodyOf: (hash, find) => find(hash.toLowerCase()),
   },
 ];
 
@@ -49,7 +49,8 @@ export function scriptCommands(runner: FindRunner): readonly CommandSpec[] {
       name: source.name,
       since: '2.6.0',
       summary: `Runs ${source.what} atomically. The call goes through the log, and every node runs it.`,
-      mayChangeKeys: ([first = ''], scripts) => mayWrite(source.bodyOf(first, scripts) ?? ''),
+      mayChangeKeys: ([first = ''], scripts) =>
+        mayWrite(source.bodyOf(first, (sha) => scripts.get(sha)) ?? ''),
       check: source.check,
       run: (store, args, nowMs) => run(runner, source, args, { store, nowMs, isReadOnly: false }),
     }),
@@ -59,7 +60,7 @@ export function scriptCommands(runner: FindRunner): readonly CommandSpec[] {
       ...readingCall,
       name: `${source.name}_ro`,
       since: '7.0.0',
-      summary: `Runs ${source.what} as a read, without a log entry. The script may not write.`,
+      summary: `Runs ${source.what} as a read, outside the log. The script may not write.`,
       run: (store, args, nowMs) =>
         source.check(args) ?? run(runner, source, args, { store, nowMs, isReadOnly: true }),
     }),
@@ -77,14 +78,17 @@ function checkKeyCount(args: Args): Reply | null {
 /** Finds, compiles and runs a script. Its first argument is followed by `numkeys`, then KEYS, then ARGV. */
 function run(findRunner: FindRunner, source: Source, args: Args, scope: RunScope): Reply {
   const { store, isReadOnly } = scope;
-  const body = source.bodyOf(args[0] ?? '', store.scripts);
+  const { scripts, owner } = store;
+  const body = source.bodyOf(args[0] ?? '', (sha) => scripts.find(sha, owner.isReading));
   if (body === undefined) return noScript;
   const runner = findRunner(store);
   const script = runner.load(store, body);
   if ('type' in script) return script;
   const reply = runner.run(script, beginCall(args.slice(2), Number(args[1]), scope), scope);
   // Cache the script only now, so that a run aborted as too slow (trial.ts) leaves the cache unchanged.
-  if (!isReadOnly) store.scripts.use(script.sha, body);
+  if (owner.isReading) {
+    if (!scripts.has(script.sha)) scripts.unshared?.add(script.sha, body);
+  } else if (!isReadOnly || owner.rules.runsScriptsAs72) scripts.use(script.sha, body);
   return reply;
 }
 
