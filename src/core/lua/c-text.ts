@@ -15,7 +15,7 @@ const hexDigitsMax = 20;
 const exponentMax = 2 ** 40;
 const doubleBits = 53;
 /** The exponent of the smallest subnormal double. */
-const doubleExponentMin = -1074;
+export const doubleExponentMin = -1074;
 
 /** Returns what a C function sees of a text: the part before the first NUL. */
 export function beforeNul(text: ByteString): ByteString {

@@ -6,6 +6,7 @@ export {
   type Binary,
   beforeNul,
   bitsOf,
+  doubleExponentMin,
   halfEven,
   nearestMagnitude,
   parseHex,

@@ -4,6 +4,7 @@ import type { ByteString } from '../../base/index.ts';
 import {
   afterBlanks,
   beforeNul,
+  doubleExponentMin,
   formatGeneral,
   nearestMagnitude,
   parseHex,
@@ -52,7 +53,7 @@ export function toDoubleInRange(given: ByteString, rules: RuleSet): number | nul
   if (value === 0 || !Number.isFinite(value)) return text === '' ? 0 : parseDouble(text, rules);
   // Only a hexadecimal number is likely to equal a subnormal one.
   const hex = parseHex(text);
-  const lostBits = hex ? Math.max(0, exponentMin - hex.exponent) : 0;
+  const lostBits = hex ? Math.max(0, doubleExponentMin - hex.exponent) : 0;
   return hex && BigInt.asUintN(lostBits, hex.mantissa) === 0n ? value : null;
 }
 
