@@ -26,6 +26,7 @@ export {
   sessionIdBytesMax,
   transactionWordsMax,
 } from '../../src/core/kv/index.ts';
+export { forgottenSessionsMin } from '../../src/core/kv/machine/forgotten-sessions.ts';
 export {
   keptReplyBytesMax,
   sessionsMax,

@@ -231,7 +231,12 @@ const clients: readonly Row[] = [
   [
     'Sessions (`RAFT SESSION`)',
     `${count(limits.sessionsMax)}, each for ${time(limits.sessionTtlMs)} after its last use`,
-    'The least recently used is forgotten, so a later retry in it is applied again.',
+    'The least recently used expires, and a retry in it gets an error.',
+  ],
+  [
+    'Expired sessions whose last serial is known',
+    `at least ${count(limits.forgottenSessionsMin)}`,
+    'An unknown session is refused unless its serial is 0 or 1, so only such a first write can run twice.',
   ],
   ['Session id', bytes(limits.sessionIdBytesMax), refused],
   [

@@ -29,7 +29,7 @@ export {
   type FaultyLink,
   type LinkFault,
 } from './events/link-fault.ts';
-export { forwardedSessionPrefix, type LogEntryView } from './events/log-entry-view.ts';
+export type { LogEntryView } from './events/log-entry-view.ts';
 export {
   isHeartbeat,
   isYes,

@@ -59,7 +59,11 @@ export {
 } from './machine/codec.ts';
 export { CommandParts, CommandSplitter, decodePart, encodePart } from './machine/command-parts.ts';
 export { entryFailure } from './machine/entry-failure.ts';
-export { type SessionSerial, sessionIdBytesMax } from './machine/sessions.ts';
+export {
+  forwardedSessionPrefix,
+  type SessionSerial,
+  sessionIdBytesMax,
+} from './machine/sessions.ts';
 export { StateMachine } from './machine/state-machine.ts';
 export { StateMachineRestorer } from './machine/state-machine-restorer.ts';
 export type { StateMachineSnapshot } from './machine/state-machine-snapshot.ts';

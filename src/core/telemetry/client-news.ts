@@ -1,12 +1,8 @@
 /** Samples a node's client requests and stored keys for display. */
 
 import { type ByteString, printable } from '../base/index.ts';
-import {
-  type ClientSide,
-  forwardedSessionPrefix,
-  hiddenText,
-  type StoreSample,
-} from '../control/index.ts';
+import { type ClientSide, hiddenText, type StoreSample } from '../control/index.ts';
+import { forwardedSessionPrefix } from '../kv/index.ts';
 import type { Replica } from '../replica/index.ts';
 import { ClientRequests, describeEnd } from './client-requests.ts';
 import { shownPairOf } from './find-keys.ts';

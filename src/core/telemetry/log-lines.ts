@@ -4,7 +4,7 @@
  */
 
 import { type ByteString, printable } from '../base/index.ts';
-import { forwardedSessionPrefix, hiddenText, publicWordCount } from '../control/index.ts';
+import { hiddenText, publicWordCount } from '../control/index.ts';
 import {
   type Command,
   type CommandStart,
@@ -12,6 +12,7 @@ import {
   decodeStart,
   decodeTime,
   findCommand,
+  forwardedSessionPrefix,
   longCopyBytesMin,
   onlyKeys,
   transactionWords,

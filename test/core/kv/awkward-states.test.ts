@@ -8,6 +8,7 @@ import { test } from 'node:test';
 import { valueBytesMax } from '../../../src/core/base/index.ts';
 import { encodeBytes } from '../../../src/core/kv/encoding/entry-fields.ts';
 import type { StateMachine } from '../../../src/core/kv/index.ts';
+import { latestRuleSet } from '../../../src/core/kv/rule-sets.ts';
 import { encodeReply } from '../../../src/node/resp/index.ts';
 import { newMachine } from '../../helpers/machines.ts';
 import { inTransaction } from '../fuzz/command-generator.ts';
@@ -74,8 +75,11 @@ test('a retried command gets a "too long to keep" error if its first reply, an a
   const { sessions } = newMachine();
   const error = run(newMachine(), failing);
   const reply = { type: 'array', items: Array.from({ length: 10 }, () => error) } as const;
-  sessions.runOnce(inSession.session, 0, () => reply);
-  assert.match(show(sessions.runOnce(inSession.session, 0, () => reply)), /too long to keep/);
+  sessions.runOnce(inSession.session, 0, () => reply, latestRuleSet);
+  assert.match(
+    show(sessions.runOnce(inSession.session, 0, () => reply, latestRuleSet)),
+    /too long to keep/,
+  );
 });
 
 test("SCRIPT CONSTRUCTOR is rejected as an unknown subcommand, not mistaken for JavaScript's Object.prototype.constructor", () => {

@@ -3,14 +3,22 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { arrayReply, bulkReply, valueBytesMax } from '../../../src/core/base/index.ts';
-import type { StateMachine } from '../../../src/core/kv/index.ts';
+import {
+  encodeCommand,
+  findCommand,
+  forwardedSessionPrefix,
+  StateMachine,
+} from '../../../src/core/kv/index.ts';
+import { ForgottenSessions } from '../../../src/core/kv/machine/forgotten-sessions.ts';
 import {
   keptReplyBytesMax,
   Sessions,
   sessionsMax,
   sessionTtlMs,
 } from '../../../src/core/kv/machine/sessions.ts';
+import { latestRuleSet } from '../../../src/core/kv/rule-sets.ts';
 import { newMachine } from '../../helpers/machines.ts';
+import { restore } from './machine-state.ts';
 import { run, show } from './transcript.ts';
 
 /** Runs a command line in a session and returns the printed reply. */
@@ -92,8 +100,8 @@ test('the least recently used client session is evicted when the session limit i
   for (let at = 0; at < sessionsMax; at += 1) {
     sessions.recordUse({ id: `${at}`, serial: 1, reply, lastUsedMs: 0 });
   }
-  assert.equal(sessions.runOnce({ id: '0', serial: 1 }, 0, assert.fail), reply);
-  sessions.runOnce({ id: 'one more', serial: 1 }, 0, () => reply);
+  assert.equal(sessions.runOnce({ id: '0', serial: 1 }, 0, assert.fail, latestRuleSet), reply);
+  sessions.runOnce({ id: 'one more', serial: 1 }, 0, () => reply, latestRuleSet);
   assert.equal(sessions.size, sessionsMax);
   assert.ok(sessions.has('0') && !sessions.has('1') && sessions.has('2'));
 });
@@ -124,10 +132,10 @@ test('a client session does not cache a huge reply, so retrying the command retu
   const large = bulkReply('v'.repeat(valueBytesMax));
   const reply = arrayReply(Array.from({ length: 10 }, () => large));
   assert.equal(
-    sessions.runOnce({ id: 's', serial: 1 }, 0, () => reply),
+    sessions.runOnce({ id: 's', serial: 1 }, 0, () => reply, latestRuleSet),
     reply,
   );
-  const again = sessions.runOnce({ id: 's', serial: 1 }, 0, () => reply);
+  const again = sessions.runOnce({ id: 's', serial: 1 }, 0, () => reply, latestRuleSet);
   assert.match(show(again), /too long to keep/);
 });
 
@@ -143,3 +151,60 @@ for (const [ruleSet, reply] of [
     assert.equal(incr('me'), reply);
   });
 }
+
+const forgetters: Record<string, (machine: StateMachine) => unknown> = {
+  'an hour': (machine) =>
+    run(machine, ['set', 'k', 'v'], { logTimeMs: sessionTtlMs, session: null }),
+  'other sessions': (machine) => ['a', 'b'].map((id) => send(machine, 'incr other', 1, id)),
+};
+
+function saved(machine: StateMachine): string {
+  return machine.beginSnapshot().take(2 ** 20).data;
+}
+
+for (const [cause, forget] of Object.entries(forgetters))
+  for (const serial of [1, 7])
+    test(`after ${cause}, a retry of serial ${serial} gets an error, also from a snapshot, and the next write runs`, () => {
+      const first = newMachine({ sessionsMax: 2 });
+      send(first, 'incr n', serial);
+      forget(first);
+      for (const machine of [restore([saved(first)]), first]) {
+        assert.match(send(machine, 'incr n', serial), /^\(error\) ERR the session has expired/);
+        assert.match(send(machine, 'incr n', serial - 1), /^\(error\) ERR the session has expired/);
+        assert.equal(send(machine, 'incr n', serial + 1), '(integer) 2');
+        assert.equal(send(machine, 'incr n', serial + 1), '(integer) 2');
+      }
+    });
+
+test('under rule set 7, a retry in a forgotten session runs again', () => {
+  const machine = newMachine({ ruleSet: 7 });
+  send(machine, 'incr n', 2);
+  assert.equal(send(machine, 'incr n', 2, 'me', sessionTtlMs), '(integer) 2');
+});
+
+test("once sessions have vanished without a trace, an unknown one must begin at 1, unless it is a follower's", () => {
+  const first = new StateMachine(newMachine().keyspace, new Sessions(1, new ForgottenSessions(2)));
+  for (const id of 'abcdef') send(first, 'incr n', 5, id);
+  assert.equal(first.sessions.forgotten.size, 3);
+  for (const machine of [restore([saved(first)]), first]) {
+    assert.match(send(machine, 'incr n', 5, 'a'), /^\(error\) ERR the session is unknown/);
+    assert.match(send(machine, 'incr n', 5, 'c'), /^\(error\) ERR the session has expired/);
+    assert.equal(send(machine, 'incr n', 1, 'new'), '(integer) 7');
+    assert.equal(send(machine, 'incr n', 5, `${forwardedSessionPrefix}1`), '(integer) 8');
+  }
+});
+
+test('a script that is postponed as too long leaves the sessions that its entry would expire', () => {
+  const machine = new StateMachine(
+    newMachine().keyspace,
+    new Sessions(3, new ForgottenSessions(2)),
+  );
+  for (const id of 'abcdef') send(machine, 'incr n', 1, id);
+  const before = saved(machine);
+  const script = { spec: findCommand('eval') ?? assert.fail(), args: ['for i=1,1e5 do end', '0'] };
+  const entry = encodeCommand(script, { logTimeMs: sessionTtlMs, session: null });
+  assert.equal(machine.applyIfShort(entry, null, 100), null);
+  assert.equal(saved(machine), before);
+  machine.apply(entry);
+  assert.equal(machine.sessions.size, 0);
+});

@@ -80,17 +80,18 @@ test('leader changes do not extend the TTL of a key', () => {
 
 test('the time for which all nodes were down counts, and no read sees a key that has expired in it', () => {
   const cluster = threeReplicas();
+  const setAtMs = cluster.leader.state.nowMs;
   cluster.leader.send(connection(), 'set lock a px 8000');
   cluster.leader.send(connection(), 'set k v px 20000');
   cluster.advance(100);
   for (const node of cluster.members) node.restart(9000);
-  const reads = cluster.members.map((node) => [node, node.send(connection(), 'get lock')] as const);
   cluster.elect(n1);
+  const reads = cluster.members.map((node) => [node, node.send(connection(), 'get lock')] as const);
   cluster.advance(1500);
   for (const [node, read] of reads) {
     assert.deepEqual(node.outcome(read), missing);
-    const leftMs = lifetimeMs(node);
-    assert.ok(leftMs >= 9400 && leftMs < 9500, `${node.id} says ${leftMs}`);
+    const lateMs = lifetimeMs(node) - (20_000 - 9000 - (node.state.nowMs - setAtMs));
+    assert.ok(lateMs >= 0 && lateMs < 100, `${node.id} is ${lateMs} ms late`);
   }
 });
 

@@ -11,6 +11,3 @@ export interface LogEntryView {
   readonly committed: boolean;
   readonly applied: boolean;
 }
-
-/** The id prefix of sessions that a node opens to forward writes. Such ids are internal and mean nothing to users. */
-export const forwardedSessionPrefix = 'forwarded:';

@@ -29,6 +29,7 @@ import { MemberSet } from '../values/member-set.ts';
 import { SortedSet } from '../values/sorted-set.ts';
 import { Stream } from '../values/stream.ts';
 import { CommandParts } from './command-parts.ts';
+import { type ForgottenSessions, forgottenSessionsMin } from './forgotten-sessions.ts';
 import { readGroup } from './key-groups.ts';
 import { restoreUsers } from './saved-users.ts';
 import { replyToKeep, Sessions, sessionIdBytesMax, sessionsMax } from './sessions.ts';
@@ -200,7 +201,18 @@ function* restoreSessions(
     checkSnapshot(!sessions.has(id), 'a session id is repeated');
     sessions.recordUse({ id, serial, reply: replyToKeep(reply), lastUsedMs, ...owned });
   }
+  if (version >= latestSnapshotFormatVersion) yield* restoreForgotten(sessions.forgotten);
   return sessions;
+}
+
+function* restoreForgotten(forgotten: ForgottenSessions): Restoration<void> {
+  forgotten.isComplete = parseFlag(yield);
+  for (const serials of [forgotten.older, forgotten.newer]) {
+    const count = parseDigits(yield);
+    checkSnapshot(count <= forgottenSessionsMin, 'it has too many forgotten sessions');
+    for (let left = count; left > 0; left -= 1) serials.set(yield, parseDigits(yield));
+    checkSnapshot(serials.size === count, 'a forgotten session is repeated');
+  }
 }
 
 function* restoreKeys(store: Store, hasTypes: boolean): Restoration<void> {

@@ -12,8 +12,9 @@ import type { DatabaseSnapshot, Keyspace } from '../store/keyspace.ts';
 import type { StoreSnapshot } from '../store/store-snapshot.ts';
 import { fitsLine } from '../store/user-lines.ts';
 import { longCopyBytesMin, longCopyUs } from '../values/ropes.ts';
+import type { ForgottenSessions } from './forgotten-sessions.ts';
 import { userItems } from './saved-users.ts';
-import type { Session, Sessions } from './sessions.ts';
+import type { Sessions } from './sessions.ts';
 import {
   encodeDigits,
   keyItems,
@@ -91,6 +92,7 @@ export const snapshotFormatVersionWithOwners = 12;
  * - Each user has the flag `skipsSanitizing`.
  * - The function libraries are followed by the count of writes, and the hashes of the latest (recent-writes.ts).
  * - A stream has its nodes, and two times for each consumer (saved-stream.ts).
+ * - The sessions are followed by `forgottenItems`.
  */
 export const latestSnapshotFormatVersion = 13;
 
@@ -127,7 +129,7 @@ export class StateMachineSnapshot {
     const { keys } = assertPresent(first, 'a snapshot lacks database 0');
     const header = headerOf(keyspace, parts, keys, others);
     const keepsRopes = keyspace.ropeKeys.hasSharedZeros;
-    this.#items = snapshotItems(header, [...sessions.values()], keys, others, keepsRopes);
+    this.#items = snapshotItems(header, sessions.copy(), keys, others, keepsRopes);
     this.#advance();
   }
 
@@ -255,18 +257,19 @@ function libraryItems(libraries: readonly FunctionLibrary[]): SnapshotItem[] {
 
 function* snapshotItems(
   { version, sections }: Header,
-  sessions: readonly Session[],
+  sessions: Sessions,
   keys: StoreSnapshot,
   others: readonly DatabaseSnapshot[],
   keepsRopes: boolean,
 ): Generator<SnapshotItem, undefined> {
   for (const section of sections) yield* section;
-  yield [encodeDigits(sessions.length)];
-  for (const { id, serial, lastUsedMs, reply, owner } of sessions) {
+  yield [encodeDigits(sessions.size)];
+  for (const { id, serial, lastUsedMs, reply, owner } of sessions.values()) {
     yield [encodeBytes(id), encodeDigits(serial), encodeDigits(lastUsedMs)];
     yield [encodeBytes(encodeSessionReply(reply))];
     if (version >= snapshotFormatVersionWithOwners) yield [encodeBytes(`${owner ?? ''}`)];
   }
+  if (version >= latestSnapshotFormatVersion) yield* forgottenItems(sessions.forgotten);
   const form = {
     hasTypes: version >= snapshotFormatVersionWithTypes,
     mayAbbreviate: version >= snapshotFormatVersionWithRuleSet,
@@ -278,6 +281,19 @@ function* snapshotItems(
   for (const { number, keys: ownKeys } of others) {
     yield [encodeDigits(number), encodeDigits(isSpread(ownKeys) ? 1 : 0)];
     yield* databaseItems(ownKeys, form);
+  }
+}
+
+/** A flag for `isComplete`, and then each generation as a count and that many pairs of a hash and a serial number. */
+function* forgottenItems({
+  isComplete,
+  older,
+  newer,
+}: ForgottenSessions): Generator<SnapshotItem, undefined> {
+  yield [encodeDigits(isComplete ? 1 : 0)];
+  for (const serials of [older, newer]) {
+    yield [encodeDigits(serials.size)];
+    for (const [hash, serial] of serials) yield [encodeBytes(hash), encodeDigits(serial)];
   }
 }
 

@@ -25,7 +25,7 @@ import {
   decodeTime,
 } from './codec.ts';
 import { CommandParts, decodePart } from './command-parts.ts';
-import { type Session, type SessionSerial, Sessions } from './sessions.ts';
+import { type SessionSerial, Sessions } from './sessions.ts';
 import { StateMachineSnapshot } from './state-machine-snapshot.ts';
 
 /**
@@ -147,14 +147,13 @@ export class StateMachine {
     // If the script is aborted as too slow, the script cache must be rolled back. Only a transaction needs a copy for
     // that, because a single EVAL changes the cache only after its script has finished.
     const restoreScripts = command.spec.group === 'scripting' ? null : scripts.save();
-    const expired: Session[] = [];
-    if (metadata.logTimeMs > logTimeMs) sessions.expire(metadata.logTimeMs, expired);
+    const endSessionUndo = sessions.beginUndo();
     const reply = this.#onTrial(stepsMax, () => this.#applyCommand(command, metadata));
+    endSessionUndo(reply === null ? 'undo' : 'keep');
     if (reply !== null) return reply;
     Object.assign(keyspace, { rules, logTimeMs });
     scripts.runCount = runCount;
     restoreScripts?.();
-    sessions.putBack(expired);
     return this.#postpone(data, command);
   }
 
@@ -196,9 +195,9 @@ export class StateMachine {
   /** A method of its own, so that commands without a session do not allocate the variables of its closure. */
   #runOnce(session: SessionSerial, usedBytesMax: number | undefined, command: Command): Reply {
     const run = () => this.runWithin(usedBytesMax, command);
-    const { hasSessionAliases, hasSessionOwners } = this.keyspace.rules;
-    const stored = hasSessionAliases ? this.sessions.resolveAlias(session) : session;
-    return this.sessions.runOnce(stored, this.logTimeMs, run, hasSessionOwners);
+    const { rules } = this.keyspace;
+    const stored = rules.hasSessionAliases ? this.sessions.resolveAlias(session) : session;
+    return this.sessions.runOnce(stored, this.logTimeMs, run, rules);
   }
 
   /**
@@ -231,7 +230,7 @@ export class StateMachine {
   #applyTime(logTimeMs: number): Reply {
     if (logTimeMs > this.logTimeMs) {
       this.keyspace.logTimeMs = logTimeMs;
-      this.sessions.expire(logTimeMs);
+      this.sessions.expire(logTimeMs, this.keyspace.rules);
     }
     this.keyspace.removeExpired();
     return okReply;
@@ -433,6 +432,7 @@ function digestOfState(keyspace: Keyspace, sessions: Sessions): number {
     ...keyspace.filled().flatMap(({ number, digest }) => [number, digest]),
     ...users.all().map(digestOfUser),
     ...(rules.watchesEveryWrite ? [keyspace.recentWrites.count] : []),
+    ...(rules.refusesForgottenSessions ? [sessions.forgotten.size] : []),
   ];
   return numbers.reduce((digest, number) => combine(digest, digestOfNumber(number)), 0) >>> 0;
 }

@@ -7,7 +7,6 @@ import { Keyspace } from '../store/keyspace.ts';
 import type { Users } from '../store/users.ts';
 import { decodePieces, peekCommand } from './codec.ts';
 import { CommandParts, decodePart } from './command-parts.ts';
-import { Sessions } from './sessions.ts';
 import { StateMachine } from './state-machine.ts';
 
 export class UsersPreview {
@@ -54,7 +53,10 @@ export class UsersPreview {
 function copyForUsers(source: StateMachine, unfinished: readonly ByteString[]): StateMachine {
   const keyspace = new Keyspace(undefined, undefined, source.keyspace.users.copy());
   keyspace.rules = source.keyspace.rules;
-  const sessions = new Sessions(source.sessions.countMax);
-  for (const session of source.sessions.values()) sessions.recordUse(session);
-  return new StateMachine(keyspace, sessions, new CommandParts(unfinished), source.ruleSets);
+  return new StateMachine(
+    keyspace,
+    source.sessions.copy(),
+    new CommandParts(unfinished),
+    source.ruleSets,
+  );
 }

@@ -4,8 +4,7 @@
  */
 
 import { randomUUID } from 'node:crypto';
-import { forwardedSessionPrefix } from '../../../core/control/index.ts';
-import type { SessionSerial } from '../../../core/kv/index.ts';
+import { forwardedSessionPrefix, type SessionSerial } from '../../../core/kv/index.ts';
 
 /**
  * The most forwarded writes in flight per node. Each needs a client session, and a cluster keeps at most 10,000, which

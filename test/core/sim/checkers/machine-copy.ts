@@ -1,7 +1,6 @@
 /** Copies state machines, so that checkers can try commands without changing the original. */
 
 import { CommandParts, StateMachine } from '../../../../src/core/kv/index.ts';
-import { Sessions } from '../../../../src/core/kv/machine/sessions.ts';
 import { Keyspace } from '../../../../src/core/kv/store/keyspace.ts';
 import { ScriptCache } from '../../../../src/core/kv/store/script-cache.ts';
 import type { Store } from '../../../../src/core/kv/store/store.ts';
@@ -25,9 +24,7 @@ export function copyOf(
   copy.recentWrites.restore(keyspace.recentWrites.count, keyspace.recentWrites.save());
   copy.logTimeMs = logTimeMs;
   copy.removeExpired();
-  const sameSessions = new Sessions(sessions.countMax);
-  for (const session of sessions.values()) sameSessions.recordUse(session);
-  return new StateMachine(copy, sameSessions, new CommandParts(parts.unfinished));
+  return new StateMachine(copy, sessions.copy(), new CommandParts(parts.unfinished));
 }
 
 /** The copy shares the user objects, which are immutable: an ACL change creates a new one. */

@@ -6,6 +6,7 @@ import {
   decodeCommand,
   decodePart,
   decodeTime,
+  type SessionSerial,
   type StateMachine,
 } from '../../../../src/core/kv/index.ts';
 import { sessionTtlMs } from '../../../../src/core/kv/machine/sessions.ts';
@@ -27,6 +28,8 @@ interface Latest {
  */
 export class SessionModel {
   readonly #latest = new Map<string, Latest>();
+  /** The highest serial number that has run in each session, which no limit erases. */
+  readonly #ran = new Map<string, number>();
   readonly #parts = new CommandParts();
   readonly #countMax: number;
 
@@ -56,13 +59,10 @@ export class SessionModel {
     if (dateMs !== undefined) alone.keyspace.dateAheadMs = dateMs - command.logTimeMs;
     const latest = this.#latest.get(id);
     const isKnown = latest !== undefined && logTimeMs - latest.usedMs < sessionTtlMs;
-    if (isKnown && serial <= latest.serial) {
+    if (serial <= (this.#ran.get(id) ?? -1)) {
       checkSameStore(id, serial, alone, after);
-      const isRight =
-        serial < latest.serial ? reply.type === 'error' : isSameAnswer(reply, latest.reply);
-      if (!isRight)
-        violate('exactly-once', `${id} ${serial} gets the wrong answer, ${replyText(reply)}`);
-      this.#use(id, { ...latest, usedMs: logTimeMs });
+      checkRetry(session, isKnown ? latest : undefined, reply);
+      if (isKnown) this.#use(id, { ...latest, usedMs: logTimeMs });
       return;
     }
     const expected = alone.runWithin(command.usedBytesMax, command);
@@ -73,6 +73,7 @@ export class SessionModel {
     // A blocking command that found nothing has changed nothing, and must run again when it is
     // resent.
     if (isWaiting(reply)) return;
+    this.#ran.set(id, serial);
     this.#use(id, { serial, reply, usedMs: logTimeMs });
   }
 
@@ -83,6 +84,14 @@ export class SessionModel {
     const [oldest] = this.#latest.keys();
     if (this.#latest.size > this.#countMax && oldest !== undefined) this.#latest.delete(oldest);
   }
+}
+
+/** A retry gets the first reply while the session remembers it, and an error after that. */
+function checkRetry({ id, serial }: SessionSerial, latest: Latest | undefined, reply: Reply): void {
+  const isRight =
+    serial === latest?.serial ? isSameAnswer(reply, latest.reply) : reply.type === 'error';
+  if (!isRight)
+    violate('exactly-once', `${id} ${serial} gets the wrong answer, ${replyText(reply)}`);
 }
 
 function checkSameStore(id: string, serial: number, a: StateMachine, b: StateMachine): void {

@@ -57,6 +57,7 @@ export class StateMachines {
 /** Compares keys, deadlines, sessions and log time, which determine all replies. */
 export function isSameState(a: StateMachine, b: StateMachine): boolean {
   if (a.logTimeMs !== b.logTimeMs || a.sessions.size !== b.sessions.size) return false;
+  if (a.sessions.forgotten.size !== b.sessions.forgotten.size) return false;
   if (!isSameKeyspace(a.keyspace, b.keyspace)) return false;
   if (a.parts.unfinished.join('') !== b.parts.unfinished.join('')) return false;
   return b.sessions.size === 0 || hasSameSessions(a, b);
