@@ -28,7 +28,7 @@ export type Input =
   /** Reports that a backup is reading the current snapshot, which delays its replacement. */
   | { readonly type: 'snapshotRead' }
   | { readonly type: 'peerLost'; readonly peer: NodeId }
-  /** `ruleSetMax` is the newest version of the command limits that `peer` supports, or null if it disconnected. */
-  | { readonly type: 'peerRuleSet'; readonly peer: NodeId; readonly ruleSetMax: number | null }
+  /** `ruleSetMax` is the newest version of the command limits that `peer` supports. */
+  | { readonly type: 'peerRuleSet'; readonly peer: NodeId; readonly ruleSetMax: number }
   /** Reports the `host:port` at which a node (possibly this one) listens for peers; null when it no longer does. */
   | { readonly type: 'nodeAddress'; readonly node: NodeId; readonly address: string | null };

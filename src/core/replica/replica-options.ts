@@ -30,10 +30,12 @@ export interface ReplicaOptions extends RaftOptions {
   /** The safety factor applied to a command's estimated run time, to allow for a slow or busy machine. */
   readonly slownessMax: number;
   /**
-   * Set this when all members always run the same version, as they do in one process. Otherwise newer command limits
-   * and costs (a rule set) apply only after every other member has announced support through the input `peerRuleSet`.
+   * Set this when all members always run the same version, as they do in one process. Otherwise a cluster that has data
+   * switches to a newer rule set only after every other member has announced support through the input `peerRuleSet`.
    */
   readonly peersRunSameVersion?: boolean;
+  /** The rule set that a member supports at least, because it could not connect otherwise. By default the first. */
+  readonly peerRuleSetMin?: number;
   /** @internal Replaces `defaultRequestPolicy`. */
   readonly requestPolicy?: RequestPolicy;
 }

@@ -6,7 +6,6 @@
 import { Prng, type Reply, unreachable } from '../base/index.ts';
 import {
   type CommandMetadata,
-  changesUsers,
   encodeCommand,
   encodeTime,
   isScript,
@@ -105,7 +104,7 @@ export class Replica {
     );
     this.#memberAddresses = new MemberAddresses(this.#raft);
     this.#snapshotSchedule = new SnapshotSchedule(options);
-    this.#ruleSets = new RuleSetAgreement(options.peersRunSameVersion ?? false);
+    this.#ruleSets = new RuleSetAgreement(options);
     this.#snapshots = new Snapshots(this.#raft, options, machine);
     this.#largeWrites = new LargeWrites(options.commandBytesPerEntryMax, options.requestTimeoutMs);
     this.#reads = new PendingReads(new Prng(options.prngSeed), {
@@ -403,7 +402,7 @@ export class Replica {
     const needsLimit =
       mayMultiply(request.command.spec) && this.#machine.keyspace.rules.countsSizes;
     if (needsLimit && Number.isSafeInteger(usedBytesMax)) metadata = { ...metadata, usedBytesMax };
-    const ruleSet = this.#ruleSets.next(this.#state, this.#machine, changesUsers(request.command));
+    const ruleSet = this.#ruleSets.next(this.#state, this.#machine);
     const { session } = metadata;
     if (session?.owner !== undefined && !this.#mayNameOwner(ruleSet))
       metadata = { ...metadata, session: { id: session.id, serial: session.serial } };

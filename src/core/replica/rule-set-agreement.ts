@@ -12,49 +12,36 @@ import {
   peersOf,
   type RaftState,
 } from '../raft/index.ts';
+import type { ReplicaOptions } from './replica-options.ts';
 
 export class RuleSetAgreement {
-  readonly #peersRunSameVersion: boolean;
-  /** The newest rule set (version of the command limits and costs) that each connected peer supports. */
+  readonly #options: ReplicaOptions;
+  /** The newest rule set that each peer supported when it was last heard. */
   readonly #announced = new Map<NodeId, number>();
-  /** The same, but it keeps the peers that have disconnected. */
-  readonly #lastAnnounced = new Map<NodeId, number>();
   /** The result of `logged` for the log up to `index`, so that each entry is decoded once. */
   #searched = { index: beforeLog, term: noTerm, ruleSet: 0 };
 
-  constructor(peersRunSameVersion: boolean) {
-    this.#peersRunSameVersion = peersRunSameVersion;
+  constructor(options: ReplicaOptions) {
+    this.#options = options;
+  }
+
+  announce(peer: NodeId, ruleSetMax: number): void {
+    this.#announced.set(peer, ruleSetMax);
   }
 
   /**
-   * Records the newest rule set (version of the command limits and costs) that a peer supports. Pass null when the peer
-   * disconnects, because it may come back running an older release.
+   * Returns the rule set that the next entry should switch to, or null. All members must support it, even learners, as
+   * they apply the log. A member that was never heard holds up only a cluster that has data under an older rule set.
    */
-  announce(peer: NodeId, ruleSetMax: number | null): void {
-    if (ruleSetMax === null) this.#announced.delete(peer);
-    else for (const known of [this.#announced, this.#lastAnnounced]) known.set(peer, ruleSetMax);
-  }
-
-  /**
-   * Returns the rule set (version of the command limits and costs) that the next entry should switch to, or null. All
-   * members must support it, even learners, as they apply the log. A disconnected member blocks the upgrade,
-   * unless the entry `changesUsers`: under an old rule set, an ACL rule may pin a password for good, so what that member
-   * last announced counts.
-   */
-  next(
-    { id, configuration }: Readonly<RaftState>,
-    machine: StateMachine,
-    changesUsers = false,
-  ): number | null {
+  next(raft: Readonly<RaftState>, machine: StateMachine): number | null {
+    const { peersRunSameVersion, peerRuleSetMin = firstRuleSet.number } = this.#options;
     const current = machine.keyspace.rules.number;
     const own = machine.ruleSets.length;
     if (own === current) return null;
-    if (this.#peersRunSameVersion) return own;
-    const announced = changesUsers ? this.#lastAnnounced : this.#announced;
-    const supported = peersOf(configuration, id).map(
-      (peer) => announced.get(peer) ?? firstRuleSet.number,
-    );
-    const agreed = Math.min(own, ...supported);
+    if (peersRunSameVersion) return own;
+    const assumed = hasHadWrites(raft, machine) ? peerRuleSetMin : own;
+    const peers = peersOf(raft.configuration, raft.id);
+    const agreed = Math.min(own, ...peers.map((peer) => this.#announced.get(peer) ?? assumed));
     return agreed > current ? agreed : null;
   }
 
@@ -75,4 +62,11 @@ export class RuleSetAgreement {
     this.#searched = { index: log.lastIndex, term: log.lastTerm, ruleSet };
     return Math.max(ruleSet, machine.keyspace.rules.number);
   }
+}
+
+function hasHadWrites({ log, lastApplied }: Readonly<RaftState>, machine: StateMachine): boolean {
+  if (machine.logTimeMs > 0 || machine.keyspace.size > 0) return true;
+  for (let index = lastApplied + 1; index <= log.lastIndex; index += 1)
+    if (log.entryAt(index as LogIndex)?.kind === 'command') return true;
+  return false;
 }

@@ -64,11 +64,13 @@ import { type AccessHandlers, AccessReports } from './access-reports.ts';
 import { answerQuestion } from './answer-question.ts';
 import { Driver, type EffectHandlers } from './driver.ts';
 import { forceEvent, nextTimerAtMs } from './force-event.ts';
+import { HeardRuleSets } from './heard-rule-sets.ts';
 import { HeldMessages } from './held-messages.ts';
 import { IdleCollector } from './idle-collector.ts';
 import { openPeerNetwork, type PeerNetwork } from './peer-network.ts';
 import { eventNowMs } from './real-time.ts';
 import { type Recovered, recover } from './recover.ts';
+import { peerRuleSetMin } from './tcp-options.ts';
 import { ClientWatch } from './telemetry/client-watch.ts';
 import { NodeTelemetry } from './telemetry/node-telemetry.ts';
 import { timerReadingMs } from './telemetry/timer-reading.ts';
@@ -132,6 +134,8 @@ export class Node {
   readonly #ledgerWriter: LedgerWriter | null;
   readonly #rowWriter: RowWriter | null;
   readonly #idleCollector = new IdleCollector();
+  /** Null in a cluster of threads, whose nodes all run the same version. */
+  readonly #heard: HeardRuleSets | null;
   #network: PeerNetwork | null = null;
   #ports: NodePorts = { respPort: 0, raftPort: null, httpPort: null };
 
@@ -146,6 +150,7 @@ export class Node {
     this.#disk = disk;
     this.#post = post;
     this.#clock = clock;
+    this.#heard = settings.advertised && new HeardRuleSets(settings.dataDir);
     this.#replica = new Replica(
       toReplicaOptions(settings),
       recovered.durable,
@@ -253,6 +258,9 @@ export class Node {
    */
   async start(): Promise<void> {
     this.#accessReports.checkStart();
+    await this.#heard?.load();
+    for (const [peer, ruleSetMax] of this.#heard?.byPeer ?? [])
+      this.#replica.handle({ type: 'peerRuleSet', peer, ruleSetMax });
     const respPort = await this.#server.listen();
     const httpPort = (await this.#http?.listen()) ?? null;
     // Open the peer network last, because it announces the client ports to the peers.
@@ -297,6 +305,8 @@ export class Node {
       onPeerHello: (peer, address, ruleSetMax) => {
         this.#network?.checkHealthSoon();
         this.#driver.push({ type: 'nodeAddress', node: peer, address });
+        if (ruleSetMax === null) return;
+        this.#heard?.note(peer, ruleSetMax);
         this.#driver.push({ type: 'peerRuleSet', peer, ruleSetMax });
       },
     });
@@ -445,6 +455,7 @@ export class Node {
     this.#telemetry.stop();
     this.#idleCollector.stop();
     await Promise.all([this.#server.close(), this.#http?.close(), this.#network?.close()]);
+    await this.#heard?.written;
     this.#disk.close();
   }
 
@@ -532,6 +543,7 @@ function toReplicaOptions(settings: NodeSettings): ReplicaOptions {
     logBytesMax: memoryBudget(maxMemoryBytes).logBytes,
     // A node without an advertised address shares a process with its peers, so they all run the same version.
     peersRunSameVersion: !settings.advertised,
+    peerRuleSetMin,
   };
 }
 

@@ -14,7 +14,7 @@ export const noClientPorts: ClientPorts = { respPort: null, httpPort: null };
  * The rule set of 0.7.0, the oldest release that may be a peer. 0.6.0 has the same protocol version, but could not log in
  * to forward commands.
  */
-const peerRuleSetMin = 7;
+export const peerRuleSetMin = 7;
 
 export function toTcpOptions(
   settings: NodeSettings,

@@ -8,6 +8,7 @@ import { test } from 'node:test';
 import { firstRuleSet, StateMachineRestorer } from '../../../src/core/kv/index.ts';
 import type { NodeId } from '../../../src/core/raft/index.ts';
 import type { ReplicaOptions } from '../../../src/core/replica/index.ts';
+import { RuleSetAgreement } from '../../../src/core/replica/rule-set-agreement.ts';
 import { Cluster } from '../raft/cluster.ts';
 import { n1, n2, n3, n4 } from '../raft/node.ts';
 import { connection, ReplicaNode } from './replica-node.ts';
@@ -30,7 +31,7 @@ function threeUpgraded(options: Partial<ReplicaOptions> = {}): Replicas {
   return cluster;
 }
 
-function announce(cluster: Replicas, ruleSetMax: number | null, ...peers: NodeId[]): void {
+function announce(cluster: Replicas, ruleSetMax: number, ...peers: NodeId[]): void {
   for (const peer of peers)
     cluster.leader.replica.handle({ type: 'peerRuleSet', peer, ruleSetMax });
 }
@@ -52,7 +53,6 @@ function snapshot(cluster: Replicas, node: ReplicaNode): void {
 test('a cluster switches to a new state machine version on the first write after all members announce support for that version', () => {
   const cluster = threeUpgraded();
   announce(cluster, 2, n2);
-  write(cluster);
   announce(cluster, 1, n3);
   write(cluster);
   announce(cluster, 2, n3);
@@ -68,30 +68,37 @@ test('a cluster switches to a new state machine version on the first write after
   );
 });
 
-test("a cluster postpones a state machine upgrade while a voter is disconnected or a learner's supported version is unknown", () => {
+test('a new cluster has the latest rule set from its first write on, even if no member has been heard', () => {
   const cluster = threeUpgraded();
-  announce(cluster, 2, n2, n3);
-  announce(cluster, null, n3);
-  write(cluster);
-  assert.equal(ruleSetOf(cluster.leader), 1);
-  cluster.join(new ReplicaNode({ id: n4, voters: [], ruleSet: 1 }));
-  cluster.leader.sendAdmin({ type: 'addLearner', id: n4 });
-  cluster.advance(200);
-  announce(cluster, 2, n3);
-  write(cluster);
-  assert.deepEqual(cluster.members.map(ruleSetOf), [1, 1, 1, 1]);
-  assert.equal(cluster.member(n4).value('k'), 'v');
+  write(cluster, `eval ${script} 1 first`);
+  assert.deepEqual(cluster.members.map(ruleSetOf), [2, 2, 2]);
+  assert.equal(cluster.leader.value('first'), undefined);
 });
 
-test('a change to the ACL users upgrades a cluster whose disconnected voter supported the new version', () => {
+for (const [peerRuleSetMin, expected] of [
+  [1, 1],
+  [2, 2],
+] as const)
+  test(`in a cluster with data, a learner that was never heard counts as having rule set ${peerRuleSetMin}, if that is the least possible`, () => {
+    const cluster = threeUpgraded({ peerRuleSetMin });
+    announce(cluster, 1, n2, n3);
+    write(cluster);
+    cluster.join(new ReplicaNode({ id: n4, voters: [], ruleSets, ruleSet: 1 }));
+    cluster.leader.sendAdmin({ type: 'addLearner', id: n4 });
+    cluster.advance(200);
+    announce(cluster, 2, n2, n3);
+    write(cluster);
+    assert.deepEqual(cluster.members.map(ruleSetOf), Array(4).fill(expected));
+  });
+
+test('a restarted leader does not take a cluster for new before it has applied its log', () => {
   const cluster = threeUpgraded();
-  announce(cluster, 2, n2);
-  write(cluster, 'user_set secret nopass ann on');
-  assert.equal(ruleSetOf(cluster.leader), 1);
-  announce(cluster, 2, n3);
-  announce(cluster, null, n3);
-  write(cluster, 'user_set secret nopass ann off');
-  assert.equal(ruleSetOf(cluster.leader), 2);
+  announce(cluster, 1, n2, n3);
+  write(cluster);
+  cluster.member(n1).restart();
+  const { raftState, machine } = cluster.member(n1).replica;
+  assert.equal(machine.store.size, 0);
+  assert.equal(new RuleSetAgreement(cluster.member(n1).options).next(raftState, machine), null);
 });
 
 test('a cluster upgrades only to state machine version 2 if the followers support 3 but the leader does not', () => {
@@ -110,6 +117,7 @@ test('the first write, even a large one, activates the newest state machine vers
 
 test('a restarted node replays log entries from before an upgrade with the old state machine version', () => {
   const cluster = threeUpgraded();
+  announce(cluster, 1, n2, n3);
   write(cluster, `eval ${script} 1 before`);
   announce(cluster, 2, n2, n3);
   write(cluster, `eval ${script} 1 first`);
