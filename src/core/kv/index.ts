@@ -55,7 +55,6 @@ export {
   encodeCommand,
   encodeInPieces,
   encodeTime,
-  peekCommand,
 } from './machine/codec.ts';
 export { CommandParts, CommandSplitter, decodePart, encodePart } from './machine/command-parts.ts';
 export { entryFailure } from './machine/entry-failure.ts';

@@ -403,21 +403,7 @@ export class Replica {
       mayMultiply(request.command.spec) && this.#machine.keyspace.rules.countsSizes;
     if (needsLimit && Number.isSafeInteger(usedBytesMax)) metadata = { ...metadata, usedBytesMax };
     const ruleSet = this.#ruleSets.next(this.#state, this.#machine);
-    const { session } = metadata;
-    if (session?.owner !== undefined && !this.#mayNameOwner(ruleSet))
-      metadata = { ...metadata, session: { id: session.id, serial: session.serial } };
     return ruleSet === null ? metadata : { ...metadata, ruleSet };
-  }
-
-  /**
-   * Whether a new entry that switches to `ruleSet`, or to none, may name its session's user. Rule sets before 5 do not
-   * have that field. But after the switch, an entry without it belongs to the default user.
-   */
-  #mayNameOwner(ruleSet: number | null): boolean {
-    const { ruleSets, keyspace } = this.#machine;
-    if (keyspace.rules.hasSessionOwners) return true;
-    const newest = Math.max(ruleSet ?? 0, this.#ruleSets.logged(this.#state, this.#machine));
-    return ruleSets[newest - 1]?.hasSessionOwners ?? false;
   }
 
   #awaitCommit(request: Request, index: LogIndex): void {

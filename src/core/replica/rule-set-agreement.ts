@@ -3,23 +3,14 @@
  * first write after all members have announced support carries the new version, so no extra entry is needed.
  */
 
-import { decodePart, firstRuleSet, peekCommand, type StateMachine } from '../kv/index.ts';
-import {
-  beforeLog,
-  type LogIndex,
-  type NodeId,
-  noTerm,
-  peersOf,
-  type RaftState,
-} from '../raft/index.ts';
+import { firstRuleSet, type StateMachine } from '../kv/index.ts';
+import { type LogIndex, type NodeId, peersOf, type RaftState } from '../raft/index.ts';
 import type { ReplicaOptions } from './replica-options.ts';
 
 export class RuleSetAgreement {
   readonly #options: ReplicaOptions;
   /** The newest rule set that each peer supported when it was last heard. */
   readonly #announced = new Map<NodeId, number>();
-  /** The result of `logged` for the log up to `index`, so that each entry is decoded once. */
-  #searched = { index: beforeLog, term: noTerm, ruleSet: 0 };
 
   constructor(options: ReplicaOptions) {
     this.#options = options;
@@ -43,24 +34,6 @@ export class RuleSetAgreement {
     const peers = peersOf(raft.configuration, raft.id);
     const agreed = Math.min(own, ...peers.map((peer) => this.#announced.get(peer) ?? assumed));
     return agreed > current ? agreed : null;
-  }
-
-  /** Returns the newest rule set that the log switches to, even in an entry that is not applied yet. */
-  logged({ log, lastApplied }: Readonly<RaftState>, machine: StateMachine): number {
-    let { index, term, ruleSet } = this.#searched;
-    if (index <= lastApplied || !log.matches(index, term)) {
-      index = lastApplied;
-      ruleSet = peekCommand(machine.parts.unfinished[0])?.ruleSet ?? 0;
-    }
-    for (let next = index + 1; next <= log.lastIndex; next += 1) {
-      const entry = log.entryAt(next as LogIndex);
-      if (entry?.kind !== 'command') continue;
-      const part = decodePart(entry.data);
-      if (part && part.number > 0) continue;
-      ruleSet = Math.max(ruleSet, peekCommand(part?.bytes ?? entry.data)?.ruleSet ?? 0);
-    }
-    this.#searched = { index: log.lastIndex, term: log.lastTerm, ruleSet };
-    return Math.max(ruleSet, machine.keyspace.rules.number);
   }
 }
 
