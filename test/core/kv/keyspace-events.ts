@@ -16,9 +16,11 @@ export function eventText({
 export function eventsOf(
   client: MachineClient,
   commands: readonly (readonly string[])[],
+  reportsMisses = false,
 ): string[] {
   const heard: string[] = [];
   client.machine.keyspace.events = new KeyEvents((event) => heard.push(eventText(event)));
+  client.machine.keyspace.events.reportsMisses = reportsMisses;
   for (const words of commands) client.run(words);
   return heard;
 }

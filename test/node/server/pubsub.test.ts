@@ -176,3 +176,13 @@ test('keyspace notifications are published once CONFIG SET enables them', async 
   await client.ask('del k');
   assert.deepEqual(await channels(1), [['__keyevent@2__:del', 'k']]);
 });
+
+test('a read of a missing key publishes keymiss, but only with the class m', async (t) => {
+  const node = await startLeader(t);
+  const [client, listener] = [await node.connect(t), await node.connect(t)];
+  await listener.ask('subscribe __keyevent@0__:keymiss');
+  await client.check(['config set notify-keyspace-events EA', '+OK'], ['get unheard', null]);
+  await client.check(['config set notify-keyspace-events Em', '+OK'], ['watch unheard', '+OK']);
+  await client.check(['get heard', null]);
+  assert.deepEqual(await listener.values(1), [['message', '__keyevent@0__:keymiss', 'heard']]);
+});

@@ -20,7 +20,7 @@ type Step = readonly (readonly string[])[];
 
 const callCount = Number(process.env.CALLS ?? 5000);
 const callsPerRun = 30;
-const kinds = [...'g$lshztxn'];
+const writeKinds = 'g$lshztxn';
 
 const skip = missing('redis-server');
 const started = skip ? null : start();
@@ -64,12 +64,12 @@ async function notificationsFromRedis(steps: readonly Step[], letters: string) {
  * A notification does not include its event class, so this reruns the steps with one class at a
  * time to find it.
  */
-async function eventsInRedis(steps: readonly Step[]): Promise<string[][]> {
+async function eventsInRedis(steps: readonly Step[], kinds = writeKinds): Promise<string[][]> {
   const kindByName = new Map<string, string>();
   for (const kind of kinds)
     for (const { name } of (await notificationsFromRedis(steps, kind)).flat())
       kindByName.set(name, (kindByName.get(name)?.replace(kind, '') ?? '') + kind);
-  return (await notificationsFromRedis(steps, kinds.join(''))).map((events) =>
+  return (await notificationsFromRedis(steps, kinds)).map((events) =>
     events.map((event) => eventText({ ...event, kind: kindByName.get(event.name) ?? '?' })),
   );
 }
@@ -110,8 +110,8 @@ async function compare(calls: readonly Call[], hasTtls: boolean): Promise<void> 
   const shown = (events: readonly string[], at: number) =>
     `${calls[at]?.join(' ')} -> ${events.join(', ')}`;
   assert.deepEqual(
-    steps.map((step) => eventsOf(client, step)).map(shown),
-    (await eventsInRedis(steps)).map(shown),
+    steps.map((step) => eventsOf(client, step, true)).map(shown),
+    (await eventsInRedis(steps, `${writeKinds}m`)).map(shown),
   );
 }
 

@@ -18,6 +18,7 @@ import { memoryUsageCommand, objectCommand } from './keys/object-command.ts';
 import { sortCommands } from './keys/sort-command.ts';
 import { listEndCommands } from './lists/end-commands.ts';
 import { listCommands } from './lists/list-commands.ts';
+import { lookedUpKeys } from './looked-up-keys.ts';
 import { functionCommands } from './scripts/function-commands.ts';
 import { scriptCommands } from './scripts/script-commands.ts';
 import { ScriptEngines } from './scripts/script-engines.ts';
@@ -123,13 +124,19 @@ function withRefusals(spec: CommandSpec): CommandSpec {
     ...spec,
     ...(check && { check: guarded(check) }),
     run: (store, args, nowMs) => {
-      let reply: Reply;
+      const { events } = store.owner;
+      if (events?.reportsMisses)
+        events.expectMisses(lookedUpKeys(spec, args).filter((key) => !store.has(key)));
+      let reply: Reply | undefined;
       try {
         reply = run(store, args, nowMs);
       } catch (error) {
         reply = replyOfRefusal(error);
+      } finally {
+        if (events?.reportsMisses)
+          events.endMisses(store.number, (reply?.type ?? 'error') !== 'error');
       }
-      store.owner.events?.commandRan(spec, args);
+      events?.commandRan(spec, args);
       return reply;
     },
   };

@@ -7,7 +7,7 @@
 import type { ByteString } from '../../base/index.ts';
 
 /** The letter by which Redis's parameter `notify-keyspace-events` chooses a kind of event. */
-export type KeyEventKind = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 't' | 'x' | 'n';
+export type KeyEventKind = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 't' | 'x' | 'n' | 'm';
 
 export interface KeyEvent {
   readonly database: number;
@@ -65,6 +65,8 @@ const kindsByName: ReadonlyMap<string, KeyEventKind> = new Map([
 export const eventBytes = 64;
 
 export class KeyEvents {
+  /** @internal Whether the event `keymiss` is wanted. It is the only one that costs reads anything. */
+  reportsMisses = false;
   readonly #deliver: (event: KeyEvent) => void;
   /**
    * Buffers the events of writes that may still be rolled back. Null when events are delivered immediately. The limits
@@ -73,6 +75,9 @@ export class KeyEvents {
   #held: KeyEvent[] | null = null;
   /** The running command's changes, keyed by database and key, in the order in which they happened. */
   readonly #changes = new Map<string, Change>();
+
+  /** The running command's missing keys, each with the number of `keymiss` events that it still needs. */
+  readonly #misses = new Map<ByteString, number>();
 
   constructor(deliver: (event: KeyEvent) => void) {
     this.#deliver = deliver;
@@ -96,6 +101,26 @@ export class KeyEvents {
     if (!before.exists) this.emit({ database, key, kind: 'n', name: 'new' });
     const id = `${database} ${key}`;
     if (!this.#changes.has(id)) this.#changes.set(id, change);
+  }
+
+  /** @internal Takes the missing keys that a command is about to look up. `endMisses` must follow the command. */
+  expectMisses(keys: readonly ByteString[]): void {
+    for (const key of keys) this.#misses.set(key, (this.#misses.get(key) ?? 0) + 1);
+  }
+
+  /** @internal Must be called when a lookup finds no key, so that a command that fails earlier reports no miss. */
+  missed(database: number, key: ByteString): void {
+    const count = this.#misses.size > 0 ? this.#misses.get(key) : 0;
+    if (!count) return;
+    this.#misses.set(key, count - 1);
+    this.emit({ database, key, kind: 'm', name: 'keymiss' });
+  }
+
+  /** @internal A command that succeeded also reports the keys that it had no need to look up. */
+  endMisses(database: number, hasSucceeded: boolean): void {
+    for (const [key, count] of hasSucceeded ? this.#misses : [])
+      for (let left = count; left > 0; left -= 1) this.missed(database, key);
+    this.#misses.clear();
   }
 
   /** Emits an `xgroup-createconsumer` event. Must be called when a command creates a stream consumer. */

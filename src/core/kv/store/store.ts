@@ -203,7 +203,6 @@ export class Store {
     const { changeCount, usedBytes, digest } = totals;
     const result = change(collection);
     if (totals.changeCount === changeCount) return result;
-    const { isEmpty } = collection;
     if (collection === before) {
       this.#noteChange(key, stored);
       this.content.usedBytes += totals.usedBytes - usedBytes;
@@ -211,11 +210,16 @@ export class Store {
     }
     // Count the change exactly once, here or in `#set`. The count must be the same on all nodes, although only some
     // of them may have had to copy the collection.
-    if (collection === before || isEmpty) this.ownership.changed(collection);
-    if (isEmpty) this.delete(key);
-    else if (collection !== before) this.#set(key, collection, deadlineIn(stored));
-    else this.awaited.changed(key);
-    if (!isEmpty && (isWatched || before === undefined)) this.touch(key);
+    if (collection.isEmpty) {
+      this.ownership.changed(collection);
+      this.delete(key);
+      return result;
+    }
+    if (collection === before) {
+      this.ownership.changed(collection);
+      this.awaited.changed(key);
+    } else this.#set(key, collection, deadlineIn(stored));
+    if (isWatched || before === undefined) this.touch(key);
     return result;
   }
 
@@ -397,7 +401,9 @@ export class Store {
 
   #find(key: ByteString): StoredValue | undefined {
     const stored = this.content.maps.get(key);
-    return stored !== undefined && this.#isUnexpired(stored) ? stored : undefined;
+    if (stored !== undefined && this.#isUnexpired(stored)) return stored;
+    this.owner.events?.missed(this.number, key);
+    return undefined;
   }
 
   #isUnexpired(stored: StoredValue): boolean {

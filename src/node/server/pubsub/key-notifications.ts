@@ -11,7 +11,7 @@ import {
 } from '../../../core/kv/index.ts';
 import type { Subscriptions } from './subscriptions.ts';
 
-/** The event classes that `A` expands to, in Redis's order. Events of classes e, m and d never occur here. */
+/** The event classes that `A` expands to, in Redis's order. Events of classes e and d never occur here. */
 const allKinds = 'g$lshzxetd';
 
 /** Returns `notify-keyspace-events` flags in the canonical form that CONFIG GET shows. */
@@ -45,6 +45,7 @@ export class KeyNotifications {
     this.#letters = chosen;
     const kinds = chosen.startsWith('A') ? allKinds + chosen : chosen;
     this.#kinds = new Set(kinds as Iterable<KeyEventKind>);
+    this.#events.reportsMisses = chosen.includes('m');
     this.#notifiesByKey = chosen.includes('K');
     this.#notifiesByEvent = chosen.includes('E');
   }

@@ -129,7 +129,9 @@ function lookUp(
   const arrow = pattern.indexOf('->', star + 1);
   const isField = arrow >= 0 && arrow + 2 < pattern.length;
   const keyEnd = isField ? arrow : pattern.length;
-  const value = store.value(pattern.slice(0, star) + part + pattern.slice(star + 1, keyEnd));
+  const key = pattern.slice(0, star) + part + pattern.slice(star + 1, keyEnd);
+  const value = store.value(key);
+  if (value === undefined && store.owner.events?.reportsMisses) store.announce('m', 'keymiss', key);
   if (isField) return value instanceof Hash ? value.get(pattern.slice(arrow + 2)) : undefined;
   return textOf(value);
 }
