@@ -63,8 +63,11 @@ export class Dictionary<V> {
         part = this.#entries.partFrom(isEarlier);
         at = firstNotBefore(part, isEarlier);
       }
-      while (at < part.length && compareEntries(part[at] as DictionaryEntry<V>, other) < 0) at += 1;
-      return part[at]?.key === other.key ? part[at] : undefined;
+      for (; at < part.length; at += 1) {
+        const order = compareEntries(part[at] as DictionaryEntry<V>, other);
+        if (order >= 0) return order === 0 ? part[at] : undefined;
+      }
+      return undefined;
     };
   }
 
