@@ -11,7 +11,7 @@ export interface SweepRow {
   readonly covers?: string;
   /** The call that Redis gets, if it lacks the command. */
   readonly inRedis?: string;
-  /** True if a call leaves no work for a second one in the same pipeline. */
+  /** True if the call is not pipelined: it leaves no work for a second one, or clients usually wait for its reply. */
   readonly isAlone?: boolean;
   /** True if a reply of 0 does not mean that the call had no work. */
   readonly mayReplyZero?: boolean;
@@ -130,6 +130,7 @@ const server: Written[] = [
 const transactions: Written[] = [
   { call: 'WATCH text hash; UNWATCH', covers: 'fingerprint' },
   { call: 'WATCH text; MULTI; INCR {key}; EXEC', covers: 'fingerprint' },
+  { call: 'WATCH hash; MULTI; INCR {key}; EXEC', covers: 'fingerprint', isAlone: true },
   { call: 'MULTI; INCR {key}; HSET hash {member} {value}; EXEC', covers: 'transaction' },
   { call: 'MULTI; GET {key}; HGET hash {member}; EXEC', covers: 'transaction_ro' },
 ];
@@ -173,6 +174,7 @@ const lists: Written[] = [
   'LPUSH list {value} => RPOP list',
   'RPUSH list {value} {value} {value} => LMPOP 2 missing list LEFT COUNT 3',
   'RPUSH list {value} => BLPOP missing list 1',
+  { prepare: 'RPUSH list {value}', call: 'BLPOP list 1', isAlone: true },
   'LPUSH list {value} => BRPOP list 1',
   'RPUSH list {value} => BLMPOP 1 1 list LEFT',
   'LMOVE numbers list LEFT RIGHT => LMOVE list numbers LEFT RIGHT',

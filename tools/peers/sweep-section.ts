@@ -13,7 +13,8 @@ const sizeFactor = 100;
 const pipelineCallsMax = 100;
 /** A turn is measured in the server's CPU time, so that a busy machine does not shorten the warm-up. */
 const turnCpuUs = 30_000;
-const turnCallsMax = 1500;
+/** A turn also ends after a call for every this many microseconds, so that the client does not spend long on a fast server. */
+const callUsMin = 15;
 const warmUpTurns = 2;
 const sharedWarmUpTurns = 25;
 const replyTimeoutMs = 60_000;
@@ -59,7 +60,7 @@ class Timer {
       spentUs = answeredUs - beganUs;
       const fitting = Math.ceil((turnCpuUs * calls) / Math.max(spentUs, 1));
       if (!isAlone) this.#pipelineCalls = Math.min(fitting, 10 * count, pipelineCallsMax, this.n);
-    } while (spentUs < cpuUsMax && calls < turnCallsMax);
+    } while (spentUs < cpuUsMax && calls * callUsMin < cpuUsMax);
     return { us: timedUs / calls };
   }
 
@@ -87,14 +88,14 @@ class Timer {
   }
 }
 
-/** Resolves with each server's time per call. The last server is Redis. */
+/** Resolves with each server's time per call. */
 async function timeRow(servers: OwnServer[], row: SweepRow, n: number, settings: PeerSettings) {
   using connections = new DisposableStack();
   const cpuUsMax = turnCpuUs * settings.seconds;
   const timers: Timer[] = [];
   for (const server of servers) {
     const connection = await ClientConnection.open(await server.leader(), replyTimeoutMs);
-    const call = (server === servers.at(-1) && row.inRedis) || row.call;
+    const call = (server.name === 'redis-server' && row.inRedis) || row.call;
     const timer = new Timer(server, connections.use(connection), { ...row, call }, n);
     await timer.fill();
     for (let turn = 0; turn < warmUpTurns; turn += 1) await timer.turn(cpuUsMax);
@@ -121,7 +122,10 @@ function report(results: Map<SweepRow, Times[]>, { builds, elements }: PeerSetti
       growsFaster ? 'yes' : 'no',
     ]);
     const us = times.map((both) => both.map(formatFigure).join(' and '));
-    return { verdicts, cells: [`\`${row.call}\``, ...cells, ...us] };
+    return {
+      verdicts,
+      cells: [`\`${row.call}\`${row.isAlone ? ', not pipelined' : ''}`, ...cells, ...us],
+    };
   });
   lines.sort((a, b) => Number(b.verdicts[0]?.gap) - Number(a.verdicts[0]?.gap));
   const summaries = builds.map(({ name }, at) => {
@@ -137,6 +141,14 @@ function report(results: Map<SweepRow, Times[]>, { builds, elements }: PeerSetti
   return `${summaries.join('')}\n${table(headings, rows)}`;
 }
 
+/** V8 compiles the code that all commands share, and again when it meets a new command. No row should pay for that. */
+async function warmUp(servers: OwnServer[], rows: readonly SweepRow[], settings: PeerSettings) {
+  const builds = servers.slice(0, -1);
+  for (const row of rows) await timeRow(builds, row, settings.elements, { ...settings, rounds: 0 });
+  for (const call of ['SET key:{i} {value}', 'GET text'])
+    await timeRow(builds, { call }, settings.elements, { ...settings, rounds: sharedWarmUpTurns });
+}
+
 export async function sweepSection(settings: PeerSettings): Promise<string> {
   const rows = chosenRows(settings.commands);
   if (!settings.hasRedis) return 'Skipped, because it needs redis-server.\n';
@@ -144,9 +156,7 @@ export async function sweepSection(settings: PeerSettings): Promise<string> {
   for (const build of settings.builds)
     servers.push(await startOurs(build, { ...settings, nodes: 1 }, false));
   servers.push(...(await startRedis(settings, false)));
-  // The first row would otherwise pay for compiling the code that all commands share.
-  for (const call of ['SET key:{i} {value}', 'GET text'])
-    await timeRow(servers, { call }, settings.elements, { ...settings, rounds: sharedWarmUpTurns });
+  await warmUp(servers, rows, settings);
   const results = new Map<SweepRow, Times[]>();
   for (const row of rows) {
     const small = await timeRow(servers, row, settings.elements, settings);

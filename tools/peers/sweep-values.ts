@@ -14,6 +14,8 @@ export interface Call {
 const bytesPerElement = 10;
 /** A prime, so that the calls of a pipeline pick different elements, scattered over the value. */
 const stride = 7919;
+/** An element has up to three words, and none may be split. */
+const partWordsMax = 30_000;
 const noise = randomBytes(4 * 1024 * 1024).toString('latin1');
 
 const member = (at: number) => `member:${String(at).padStart(6, '0')}`;
@@ -66,6 +68,15 @@ const placeholders: Record<string, (call: Call & { r: number }, plus: number) =>
   library: () => library,
 };
 
+/** Splits a command that adds more elements than a node takes in one request. */
+function inParts(command: Words): Words[] {
+  const head = command.slice(0, command[0] === 'MSET' ? 1 : 2);
+  const parts = [command.slice(0, head.length + partWordsMax)];
+  for (let at = head.length + partWordsMax; at < command.length; at += partWordsMax)
+    parts.push([...head, ...command.slice(at, at + partWordsMax)]);
+  return parts;
+}
+
 /** Turns the text of a row into commands. A placeholder that is a whole word may stand for several words. */
 export function commandsOf(text: string, call: Call): Words[] {
   const picked = { ...call, r: (call.serial * stride) % call.n };
@@ -77,7 +88,7 @@ export function commandsOf(text: string, call: Call): Words[] {
     if (value === undefined) throw new Error(`${word} has an unknown placeholder`);
     return Array.isArray(value) ? value : `${before}${value}${after}`;
   };
-  return text.split('; ').map((command) => command.split(' ').flatMap(fill));
+  return text.split('; ').flatMap((command) => inParts(command.split(' ').flatMap(fill)));
 }
 
 /** A key whose name ends in 2 shares half of its elements with its namesake. A tiny one shares two of three. */
@@ -111,5 +122,7 @@ const keys: Record<string, (n: number) => Words[]> = {
 /** Returns the commands that fill the keys which `text` names. */
 export function fillingsOf(text: string, n: number): Words[] {
   const names = new Set(text.replaceAll('{key}', 'keys').split(/[ ;:]/));
-  return Object.entries(keys).flatMap(([name, fill]) => (names.has(name) ? fill(n) : []));
+  return Object.entries(keys).flatMap(([name, fill]) =>
+    names.has(name) ? fill(n).flatMap(inParts) : [],
+  );
 }

@@ -103,6 +103,6 @@ test('every call of the sweep has work to do and gets no error, on leto-cluster 
 }, async (t) => {
   const flags = [...tinySize, '--elements', '20', '--only', 'sweep'];
   const run = await promisify(execFile)(process.execPath, [script, ...flags], { signal: t.signal });
-  const rows = run.stdout.match(/^\| `.+`( \| [\d,.]+){2} \| (yes|no) \|/gm);
+  const rows = run.stdout.match(/^\| `.+( \| [\d,.]+){2} \| (yes|no) \|/gm);
   assert.equal(rows?.length, sweepRows.length);
 });
