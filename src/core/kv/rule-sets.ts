@@ -151,8 +151,8 @@ export interface RuleSet {
    */
   readonly keepsUsersAs72: boolean;
   /**
-   * Whether an intersection, a difference and an unsorted SORT cost only the elements that they reach. If not, they
-   * cost all elements of their keys.
+   * Whether a command that reaches only a part of a collection, such as SINTER with a small set or LREM near an end,
+   * costs only that part, also in a script. If not, several such commands cost all elements of their keys.
    * @internal
    */
   readonly chargesReachedElements: boolean;

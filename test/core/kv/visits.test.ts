@@ -19,6 +19,7 @@ const members = Array.from({ length: size }, (_, at) => `m${at}`);
 
 before(() => {
   client.run(['sadd', 's', ...members]);
+  client.run(['rpush', 'l', ...members]);
   client.run(['zadd', 'z', ...members.flatMap((member, at) => [`${at}`, member])]);
   for (const member of members) client.run(['xadd', 'x', '*', 'f', member]);
 });
@@ -80,6 +81,9 @@ test('a transaction that exceeds its work limit midway fails later expensive com
 
 for (const line of [
   'sinter s few',
+  'sinter s missing',
+  'lpos l m7',
+  'lpos l m9990 rank -1',
   'sinterstore d few s',
   'sintercard 2 s few',
   'sdiff few s',
@@ -101,7 +105,24 @@ for (const line of [
     assert.equal(show(client.run(['eval', script, '0', ...line.split(' ')])), '(integer) 1');
   });
 
-for (const line of ['sinter s s', 'sdiff s few', 'zdiff 2 z few', 'sort_ro s by nosort limit 0 1'])
+for (const line of [
+  'lpos l m5000',
+  'lrem l 0 m1',
+  'lrem l -1 m1',
+  'linsert l after absent m',
+  'sinter s s',
+  'sdiff s few',
+  'zdiff 2 z few',
+  'sort_ro s by nosort limit 0 1',
+])
   test(`"${line}" costs all elements of the large key that it walks`, () => {
     assert.match(show(exec(times(repeated, [line]))), /^\(error\) ERR the transaction is too long/);
   });
+
+test('a script may add and remove an element at the end of a large list or sorted set 20,000 times', () => {
+  const script = `for i = 1, 20000 do
+    redis.call('rpush', 'l', 'job'); redis.call('lrem', 'l', -1, 'job')
+    redis.call('zadd', 'z', -1, 'job'); redis.call('zremrangebyscore', 'z', -1, -1)
+  end return redis.call('llen', 'l') + redis.call('zcard', 'z')`;
+  assert.equal(show(client.run(['eval', script, '0'])), `(integer) ${2 * size}`);
+});

@@ -11,12 +11,16 @@ import { shardCount } from '../hashing/shards.ts';
 import type { RuleSet } from '../rule-sets.ts';
 import type { Store } from '../store/store.ts';
 import type { Value } from '../store/store-snapshot.ts';
+import { List, type Search } from '../values/list.ts';
 import { SortedSet } from '../values/sorted-set.ts';
 
 /** Reading this many bytes of a string costs as much as visiting one element of a collection. */
 export const bytesPerVisit = 64;
 /** Commands on a collection up to this size are assumed to touch every element: a finer estimate is not worth it. */
 const wholeSizeMax = 1024;
+/** An estimate may search this many elements of a list, for an element of up to this length. */
+const probedElementsMax = 128;
+const probedBytesMax = 4096;
 
 /** Treats every argument as a key, and returns the total number of elements in their values. */
 export function wholeKeys(store: Store, args: Args): number {
@@ -89,6 +93,27 @@ function afterWord(args: Args, word: string, distance = 1): ByteString | undefin
 /** Estimates how many elements a command touches from an option such as COUNT. `usual` is the option's default. */
 export function upToOption(name: string, usual: number): Estimate {
   return ofOne((_, args) => Number(afterWord(args, name) ?? usual) || Number.POSITIVE_INFINITY);
+}
+
+/**
+ * Estimates how many elements a search of a list compares. Queues mostly find theirs near an end, so the first few are
+ * searched here. If they lack it, `whole` applies.
+ */
+export function searchedElements(
+  searchOf: (args: Args, rules: RuleSet) => Search,
+  whole: Estimate = wholeKeys,
+): Estimate {
+  return (store, args) => {
+    const list = store.value(args[0] ?? '');
+    const { rules } = store.owner;
+    if (!rules.chargesReachedElements || !(list instanceof List) || list.size <= probedElementsMax)
+      return whole(store, args);
+    const search = searchOf(args, rules);
+    const isShort = search.element.length <= probedBytesMax;
+    const last = isShort ? list.find(search, probedElementsMax)[search.countMax - 1] : undefined;
+    if (last === undefined) return whole(store, args);
+    return search.end === 'left' ? last + 1 : list.size - last;
+  };
 }
 
 function countRanked(size: number, first = '', last = ''): number {

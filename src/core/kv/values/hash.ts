@@ -148,8 +148,9 @@ export class Hash extends Collection {
   pick(positions: readonly number[]): Field[] {
     const fields = this.#fields;
     if (fields instanceof Map) {
-      const all = [...fields];
-      return positions.map((position) => all[position] as Field);
+      // Listing the names alone is several times faster than listing pairs.
+      const names = Array.from(fields.keys());
+      return positions.map((at) => [names[at] ?? '', fields.get(names[at] ?? '') ?? '']);
     }
     return positions.map((position) => fieldOf(fields.at(position)));
   }

@@ -7,6 +7,13 @@ import { Sequence } from './sequence.ts';
 
 export type End = 'left' | 'right';
 
+/** A search for the first `countMax` occurrences of `element`, counted from `end`. */
+export interface Search {
+  readonly element: ByteString;
+  readonly end: End;
+  readonly countMax: number;
+}
+
 /** A search copies this many elements at a time, so that it can stop early. */
 const searchedPartSize = 256;
 
@@ -85,10 +92,8 @@ export class List extends Collection {
     return end === 'left' ? this.remove(0, count) : this.remove(this.size - count, count).reverse();
   }
 
-  /**
-   * Returns the first `countMax` positions of `element`, searching from `end` through at most `comparedMax` elements.
-   */
-  find(element: ByteString, end: End, countMax: number, comparedMax = this.size): number[] {
+  /** Returns the positions that a search finds within `comparedMax` elements. */
+  find({ element, end, countMax }: Search, comparedMax = this.size): number[] {
     const { size } = this;
     const found: number[] = [];
     const limit = Math.min(size, comparedMax);

@@ -139,6 +139,11 @@ export class SortedSet extends Collection {
     return this.#byScore.slice(from, to);
   }
 
+  /** Like `slice`, but yields the members in batches, so that a caller can stop early. */
+  parts(from: number, to: number): Generator<readonly Scored[], undefined> {
+    return this.#byScore.parts(from, to);
+  }
+
   *save(): Generator<readonly ByteString[], undefined> {
     for (const part of this.#byScore.parts())
       yield part.flatMap(({ key, value }) => [key, formatAllDigits(value)]);

@@ -87,7 +87,8 @@ export const memoryCommand: ServerCommand = {
   summary: 'Estimates how much memory a key or this node uses.',
   findKeys: keyAfterSubcommand,
   access: 'RO',
-  readsState: () => true,
+  // USAGE is an ordinary read, which the replica already runs after the client's writes.
+  readsState: ([word = '']) => word.toLowerCase() !== 'usage',
   ...withSubcommands('memory', {
     doctor: {
       help: ['', "Names the parts of this node's memory that are near their limit."],

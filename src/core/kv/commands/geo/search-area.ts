@@ -147,12 +147,13 @@ export function countNear(set: SortedSet, area: Area): number {
 export function findIn(set: SortedSet, area: Area, countMax = Number.POSITIVE_INFINITY): Found[] {
   const found: Found[] = [];
   for (const [from, to] of ranksNear(set, area)) {
-    for (const { key, value, hash } of set.slice(from, to)) {
-      if (found.length >= countMax) return found;
-      const place = placeOf(value);
-      const distance = distanceWithin(area, place);
-      if (distance !== null) found.push({ key, value, hash, place, distanceM: distance });
-    }
+    for (const part of set.parts(from, to))
+      for (const { key, value, hash } of part) {
+        if (found.length >= countMax) return found;
+        const place = placeOf(value);
+        const distance = distanceWithin(area, place);
+        if (distance !== null) found.push({ key, value, hash, place, distanceM: distance });
+      }
   }
   return found;
 }

@@ -15,8 +15,8 @@ import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
 import {
   inRankRange,
   outsideRankRange,
+  searchedElements,
   upToOption,
-  wholeKeys,
 } from '../../costs/element-estimates.ts';
 import { comparedElements, repeatedOptions } from '../../costs/size-estimates.ts';
 import { int64Min } from '../../numbers/integers.ts';
@@ -24,7 +24,7 @@ import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
 import { bulkOrNull } from '../../replies/reply-forms.ts';
 import type { RuleSet } from '../../rule-sets.ts';
 import type { Store } from '../../store/store.ts';
-import { List } from '../../values/list.ts';
+import { List, type Search } from '../../values/list.ts';
 import { announceRemoval, counting } from '../collections.ts';
 
 const { read, write, removal } = basesOf('list');
@@ -68,10 +68,15 @@ function runLset(store: Store, [key = '', index, element = '']: Args): Reply {
   return okReply;
 }
 
-function runLinsert(store: Store, [key = '', where = '', pivot = '', element = '']: Args): Reply {
+function linsertSearch([, , pivot = '']: Args): Search {
+  return { element: pivot, end: 'left', countMax: 1 };
+}
+
+function runLinsert(store: Store, args: Args): Reply {
+  const [key = '', where = '', , element = ''] = args;
   const list = store.read(key, List);
   if (!list) return integerReply(0);
-  const [position] = list.find(pivot, 'left', 1);
+  const [position] = list.find(linsertSearch(args));
   if (position === undefined) return integerReply(-1);
   const at = where.toLowerCase() === 'after' ? position + 1 : position;
   return store.update(key, List, (changed) => {
@@ -80,14 +85,19 @@ function runLinsert(store: Store, [key = '', where = '', pivot = '', element = '
   });
 }
 
-function runLrem(store: Store, args: Args): Reply {
-  const wanted = numberOf(args[1]);
+function lremSearch([, count, element = '']: Args): Search {
+  const wanted = numberOf(count);
   const countMax = wanted === 0 ? Number.POSITIVE_INFINITY : Math.abs(wanted);
+  return { element, end: wanted < 0 ? 'right' : 'left', countMax };
+}
+
+function runLrem(store: Store, args: Args): Reply {
+  const search = lremSearch(args);
   return integerReply(
     store.update(args[0] ?? '', List, (list) => {
-      const found = list.find(args[2] ?? '', wanted < 0 ? 'right' : 'left', countMax);
+      const found = list.find(search);
       // Remove from right to left, so that the remaining positions stay valid.
-      if (wanted >= 0) found.reverse();
+      if (search.end === 'left') found.reverse();
       for (const position of found) list.remove(position, 1);
       return found.length;
     }),
@@ -116,14 +126,19 @@ function rankOf(text: ByteString, { repliesAs72 }: RuleSet): number {
   );
 }
 
-function runLpos(store: Store, args: Args): Reply {
-  const { rank = 1, count = null, maxlen: comparedMax } = readLpos(args, store.owner.rules);
-  const [key = '', element = ''] = args;
-  const list = store.read(key, List);
-  const countMax = count === 0 ? Number.POSITIVE_INFINITY : (count ?? 1);
+function lposSearch(args: Args, rules: RuleSet) {
+  const { rank = 1, count = null, maxlen: comparedMax } = readLpos(args, rules);
   const skipped = Math.abs(rank) - 1;
+  const countMax = skipped + (count === 0 ? Number.POSITIVE_INFINITY : (count ?? 1));
   const end = rank < 0 ? 'right' : 'left';
-  const matches = list?.find(element, end, skipped + countMax, comparedMax || list.size) ?? [];
+  return { element: args[1] ?? '', end, countMax, skipped, count, comparedMax } as const;
+}
+
+function runLpos(store: Store, args: Args): Reply {
+  const search = lposSearch(args, store.owner.rules);
+  const { skipped, count, comparedMax } = search;
+  const list = store.read(args[0] ?? '', List);
+  const matches = list?.find(search, comparedMax || list.size) ?? [];
   const found = matches.slice(skipped);
   if (count !== null) return arrayReply(found.map(integerReply));
   return found[0] === undefined ? nullReply : integerReply(found[0]);
@@ -163,7 +178,7 @@ export const listCommands: readonly CommandSpec[] = [
     since: '6.0.6',
     summary: 'Searches a list for a value, and returns its position, or several with COUNT.',
     cost: {
-      elements: upToOption('maxlen', Number.POSITIVE_INFINITY),
+      elements: searchedElements(lposSearch, upToOption('maxlen', Number.POSITIVE_INFINITY)),
       sizes: [comparedElements, repeatedOptions(0)],
       inScripts: ['thorough'],
     },
@@ -185,7 +200,11 @@ export const listCommands: readonly CommandSpec[] = [
     since: '2.2.0',
     summary: 'Adds an element to a list, next to the first occurrence of a given value.',
     access: 'RW insert',
-    cost: { elements: wholeKeys, sizes: [comparedElements], inScripts: ['thorough'] },
+    cost: {
+      elements: searchedElements(linsertSearch),
+      sizes: [comparedElements],
+      inScripts: ['thorough'],
+    },
     check: ([, where = '']) =>
       ['before', 'after'].includes(where.toLowerCase()) ? null : refuseSyntax(),
     run: runLinsert,
@@ -197,7 +216,11 @@ export const listCommands: readonly CommandSpec[] = [
     since: '1.0.0',
     summary: 'Deletes occurrences of a value from a list: all of them, or a count from either end.',
     access: 'RW delete',
-    cost: { elements: wholeKeys, sizes: [comparedElements], inScripts: ['thorough'] },
+    cost: {
+      elements: searchedElements(lremSearch),
+      sizes: [comparedElements],
+      inScripts: ['thorough'],
+    },
     check: checkBy(([, count]) => numberOf(count)),
     run: runLrem,
   },

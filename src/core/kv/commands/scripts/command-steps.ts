@@ -30,6 +30,8 @@ const scannedDefault = 10;
 const keysInOneMapMax = 4096;
 const mapCount = 1024;
 
+/** Up to this charge for whole values, it is not worth estimating how much of them a command reaches. */
+const unestimatedStepsMax = 256;
 const slowArgumentSteps = 48;
 const fewDrawnMax = 16;
 const listedSteps = 8;
@@ -146,8 +148,8 @@ function keySteps(store: Store, cost: ScriptCost, args: Args): number {
     if (typeof value === 'string') steps += value.length >> 6;
     else if (value !== undefined) steps += partSteps * partsOf(store, cost, value);
   }
-  if (!cost.has.thorough || !cost.elements || !store.owner.rules.chargesReachedElements)
-    return steps;
+  const isEstimated = steps > unestimatedStepsMax && store.owner.rules.chargesReachedElements;
+  if (!isEstimated || !cost.elements) return steps;
   return Math.min(steps, stepsPerVisit * Math.ceil(estimatedElements(cost, store, args)));
 }
 

@@ -18,13 +18,13 @@ const { read, write } = basesOf('set');
 
 /** Returns up to `countMax` members that are in every set. Iterates over the smallest set. */
 function intersection(sets: Sets, countMax = Number.POSITIVE_INFINITY): Members {
-  const sizeOf = (set: MemberSet | undefined) => set?.size ?? 0;
-  const [smallest, ...others] = sets.toSorted((a, b) => sizeOf(a) - sizeOf(b));
-  const finders = others.map((set) => set?.finder());
+  if (!sets.every((set) => set !== undefined)) return [];
+  const [smallest, ...others] = sets.toSorted((a, b) => a.size - b.size);
+  const finders = others.map((set) => set.finder());
   const members: Members = [];
   for (const part of smallest?.entries() ?? [])
     for (const entry of part) {
-      if (finders.every((find) => find?.(entry))) members.push(entry);
+      if (finders.every((find) => find(entry))) members.push(entry);
       if (members.length >= countMax) return members;
     }
   return members;
