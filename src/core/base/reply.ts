@@ -16,6 +16,8 @@ export type Reply =
       readonly resp3?: 'double' | 'bigNumber' | 'text';
       /** The three characters that name the format of a verbatim string. */
       readonly format?: ByteString;
+      /** @internal The parts of `bytes`, if it is stored in chunks. Sending them saves joining them first. */
+      readonly chunks?: readonly ByteString[];
     }
   /**
    * A null reply. With `replaces: 'array'`, RESP2 encodes it as a null array instead of a null bulk string. `wait` is

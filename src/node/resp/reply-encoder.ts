@@ -80,7 +80,8 @@ function sizeOfAll(replies: readonly Reply[]): number {
 export function longBulksOf(reply: Reply, bytesMin: number): ByteString[] {
   const found: ByteString[] = [];
   const visit = (item: Reply): void => {
-    if (item.type === 'bulk' && item.bytes.length >= bytesMin) found.push(item.bytes);
+    if (item.type === 'bulk' && !item.chunks && item.bytes.length >= bytesMin)
+      found.push(item.bytes);
     else if (item.type === 'array' || item.type === 'map') formOf(item, 2).items.forEach(visit);
   };
   const bytes = sizeOfReply(reply);
@@ -98,9 +99,10 @@ export function* encodeReplyPieces(reply: Reply, protocol: 2 | 3): Generator<Byt
     yield* piecesOfItems(items, protocol);
   } else if (reply.type === 'bulk' && reply.bytes.length > pieceBytesMax) {
     yield headerOf(reply, protocol);
-    for (let at = 0; at < reply.bytes.length; at += pieceBytesMax) {
-      yield reply.bytes.slice(at, at + pieceBytesMax);
-    }
+    if (reply.chunks) yield* reply.chunks;
+    else
+      for (let at = 0; at < reply.bytes.length; at += pieceBytesMax)
+        yield reply.bytes.slice(at, at + pieceBytesMax);
     yield '\r\n';
   } else {
     yield encode(reply, protocol);

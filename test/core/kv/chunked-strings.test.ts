@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import type { Reply } from '../../../src/core/base/index.ts';
 import { type StateMachine, StateMachineRestorer } from '../../../src/core/kv/index.ts';
 import { latestRuleSet } from '../../../src/core/kv/rule-sets.ts';
+import { encodeReply, encodeReplyPieces } from '../../../src/node/resp/reply-encoder.ts';
 import { fc } from '../../helpers/fast-check.ts';
 import { newMachine } from '../../helpers/machines.ts';
 import { usedHeapBytes } from './heap.ts';
@@ -98,6 +99,18 @@ test('no command that keeps a sparse bitmap makes its zeros take memory', () => 
   assert.ok(usedHeapBytes() - before < 8 * mebibyte);
   assert.ok(machine.keyspace.usedBytes < mebibyte);
   assert.equal(show(run(machine, ['bitcount', 'combined'])), '(integer) 14');
+});
+
+test('a reply sends the chunks that a string had when it was read, without joining them', () => {
+  const machine = newMachine();
+  run(machine, ['setrange', 'k', `${30 * mebibyte}`, 'end']);
+  const before = usedHeapBytes();
+  const reply = run(machine, ['get', 'k']);
+  run(machine, ['setrange', 'k', '0', 'later']);
+  const pieces = [...encodeReplyPieces(reply, 2)];
+  assert.ok(usedHeapBytes() - before < 8 * mebibyte);
+  assert.ok(pieces.join('') === encodeReply(reply, 2));
+  assert.ok(pieces.join('') === `$${30 * mebibyte + 3}\r\n${'\0'.repeat(30 * mebibyte)}end\r\n`);
 });
 
 test('sparse bitmaps that APPEND made whole under an old rule set stay small through snapshots and restores', () => {

@@ -34,7 +34,8 @@ export class ChunkedString extends Collection {
   readonly encoding = 'raw';
   #chunks = new Sequence<Chunk>();
   #size = 0;
-  /** Caches the concatenation of all chunks but the first, until the next write. */
+  /** Caches `chunkTexts`, and the concatenation of all chunks but the first, until the next write. */
+  #texts: readonly ByteString[] | null = null;
   #rest: ByteString | null = null;
 
   static of(pieces: Iterable<ByteString>): ChunkedString {
@@ -53,8 +54,13 @@ export class ChunkedString extends Collection {
    */
   get text(): ByteString {
     // Unlike `join`, `+` copies no bytes.
-    this.#rest ??= this.#chunks.slice(1).reduce((rest, { text }) => rest + text, '');
+    this.#rest ??= this.chunkTexts.slice(1).reduce((rest, text) => rest + text, '');
     return this.chunkText(0) + this.#rest;
+  }
+
+  get chunkTexts(): readonly ByteString[] {
+    this.#texts ??= this.#chunks.slice().map(({ text }) => text);
+    return this.#texts;
   }
 
   chunkText(number: number): ByteString {
@@ -64,6 +70,7 @@ export class ChunkedString extends Collection {
   /** Writes bytes at a position, padding the string with zeros if it is too short. */
   write(position: number, bytes: ByteString): void {
     this.#grow(position);
+    this.#texts = null;
     this.#rest = null;
     // Even a write of no bytes counts for WATCH and keyspace events.
     if (bytes === '') this.changed(0, 0);
@@ -99,6 +106,7 @@ export class ChunkedString extends Collection {
     const copy = new ChunkedString();
     copy.#chunks = this.#chunks.fork();
     copy.#size = this.#size;
+    copy.#texts = this.#texts;
     copy.#rest = this.#rest;
     return copy as this;
   }

@@ -1,7 +1,8 @@
 /** Reads and writes byte ranges of a key's string, whether it is plain or stored in chunks. */
 
-import type { ByteString } from '../../../base/index.ts';
+import { type ByteString, bulkReply, nullReply, type Reply } from '../../../base/index.ts';
 import type { Store } from '../../store/store.ts';
+import type { Value } from '../../store/store-snapshot.ts';
 import {
   ChunkedString,
   type StringValue,
@@ -14,6 +15,14 @@ import {
 export function stringAt(store: Store, key: ByteString): StringValue | undefined {
   const value = store.value(key);
   return typeof value !== 'object' ? value : store.read(key, ChunkedString);
+}
+
+/** Replies with a whole string, or with null if the value is missing or no string. */
+export function stringReply(value: Value | undefined): Reply {
+  if (typeof value === 'string') return bulkReply(value);
+  return value instanceof ChunkedString
+    ? { type: 'bulk', bytes: value.text, chunks: value.chunkTexts }
+    : nullReply;
 }
 
 /** Returns `count` bytes starting at `position`. Bytes past the end read as zero. */

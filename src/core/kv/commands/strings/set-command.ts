@@ -4,9 +4,9 @@ import { type ByteString, nullReply, okReply, type Reply } from '../../../base/i
 import { type Args, checkBy, readOptions } from '../../arguments/arguments.ts';
 import { basesOf, type CommandSpec } from '../../command-spec/command.ts';
 import { refuseSyntax } from '../../replies/refusal.ts';
-import { bulkOrNull } from '../../replies/reply-forms.ts';
 import type { Store } from '../../store/store.ts';
 import { deadlineAfter, type ExpiryOption, haveDate, timeAfter } from '../keys/lifetime.ts';
+import { stringAt, stringReply } from './byte-ranges.ts';
 
 interface SetOptions {
   condition: 'nx' | 'xx' | null;
@@ -72,11 +72,11 @@ function runSet(store: Store, args: Args): Reply {
   }
   const options = readSet(args);
   const deadlineMs = deadlineIn(options, store, key);
-  const before = options.returnsOld ? store.get(key) : undefined;
+  const before = options.returnsOld ? stringAt(store, key) : undefined;
   const conditionHolds =
     options.condition === null || (options.condition === 'xx') === store.has(key);
   if (conditionHolds) setString(store, key, value, deadlineMs, options.expiry === 'keepttl');
-  if (options.returnsOld) return bulkOrNull(before);
+  if (options.returnsOld) return stringReply(before);
   return conditionHolds ? okReply : nullReply;
 }
 

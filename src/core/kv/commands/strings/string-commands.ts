@@ -12,9 +12,7 @@ import { allKeys, basesOf, type CommandSpec } from '../../command-spec/command.t
 import { joinedChunks, joinedText } from '../../costs/size-estimates.ts';
 import { wrongArity } from '../../replies/command-errors.ts';
 import { refuseSyntax } from '../../replies/refusal.ts';
-import { bulkOrNull } from '../../replies/reply-forms.ts';
 import type { Store } from '../../store/store.ts';
-import { textOf } from '../../values/chunked-string.ts';
 import {
   deadlineAfter,
   type ExpiryOption,
@@ -22,20 +20,21 @@ import {
   isExpiryOption,
   timeAfter,
 } from '../keys/lifetime.ts';
+import { stringAt, stringReply } from './byte-ranges.ts';
 import { setCommand, setString } from './set-command.ts';
 
 const { read, write, removal } = basesOf('string');
 
 function runGetSet(store: Store, [key = '', value = '']: Args): Reply {
-  const before = store.get(key);
+  const before = stringAt(store, key);
   store.set(key, value);
-  return bulkOrNull(before);
+  return stringReply(before);
 }
 
 function runGetDel(store: Store, [key = '']: Args): Reply {
-  const value = store.get(key);
+  const value = stringAt(store, key);
   store.delete(key);
-  return bulkOrNull(value);
+  return stringReply(value);
 }
 
 /** What GETEX does to a key's TTL: removes it, keeps it, or sets it with an option such as `EX 10`. */
@@ -52,13 +51,13 @@ function readGetEx([, option, digits, ...rest]: Args): GetEx {
 function runGetEx(store: Store, args: Args): Reply {
   const [key = ''] = args;
   const change = readGetEx(args);
-  const value = store.get(key);
-  if (value === undefined || change === 'keep') return bulkOrNull(value);
+  const value = stringAt(store, key);
+  if (value === undefined || change === 'keep') return stringReply(value);
   const deadlineMs =
     change === 'persist' ? null : deadlineAfter(change.option, change.digits, 'getex', store);
   if (deadlineMs !== null && deadlineMs <= store.logTimeMs) store.delete(key);
   else store.setDeadline(key, deadlineMs);
-  return bulkOrNull(value);
+  return stringReply(value);
 }
 
 function runMset(store: Store, args: Args): Reply {
@@ -117,7 +116,7 @@ export const stringCommands: readonly CommandSpec[] = [
     summary: 'Reads the string under a key, or null if the key is missing.',
     categories: ['fast'],
     cost: { elements: null, sizes: [joinedText], inScripts: ['quick', 'lookUp'] },
-    run: (store, args) => bulkOrNull(store.get(args[0] ?? '')),
+    run: (store, args) => stringReply(stringAt(store, args[0] ?? '')),
   },
   {
     ...read,
@@ -128,7 +127,7 @@ export const stringCommands: readonly CommandSpec[] = [
     summary: 'Reads several keys, with null for each that is missing or holds no string.',
     categories: ['fast'],
     cost: { elements: null, sizes: [joinedChunks], inScripts: ['quick'] },
-    run: (store, keys) => arrayReply(keys.map((key) => bulkOrNull(textOf(store.value(key))))),
+    run: (store, keys) => arrayReply(keys.map((key) => stringReply(store.value(key)))),
   },
   {
     ...write,
