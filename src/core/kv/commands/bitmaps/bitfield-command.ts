@@ -33,14 +33,12 @@ interface Step {
   readonly overflow: Overflow;
 }
 
-function readSteps([, ...words]: Args, isReadOnly: boolean): Step[] {
+function readSteps(args: Args, isReadOnly: boolean): Step[] {
   const steps: Step[] = [];
   let overflow: Overflow = 'wrap';
-  for (let at = 0; at < words.length;) {
-    const [kind, type, offset, operand] = [
-      words[at]?.toLowerCase(),
-      ...words.slice(at + 1, at + 4),
-    ];
+  for (let at = 1; at < args.length;) {
+    const kind = args[at]?.toLowerCase();
+    const [type, offset, operand] = [args[at + 1], args[at + 2], args[at + 3]];
     if (kind === 'overflow' && type !== undefined) {
       overflow = overflowOf(type);
       at += 2;
@@ -66,14 +64,14 @@ function overflowOf(text: ByteString): Overflow {
 
 /** Parses a type such as `u8` or `i16`, and an offset in bits. An offset of `#n` means n times the width. */
 function fieldOf(type = '', offset = ''): Field {
-  const [, sign, digits] = /^([iu])([1-9][0-9]?)$/.exec(type) ?? [];
-  const width = Number(digits);
-  if (!(width <= (sign === 'i' ? 64 : 63)))
+  const isSigned = type.startsWith('i');
+  const width = Number(type.slice(1));
+  if (!/^[iu][1-9][0-9]?$/.test(type) || width > (isSigned ? 64 : 63))
     refuseCommand(
       'ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported but i64 is.',
     );
   const position = offset.startsWith('#') ? offsetOf(offset.slice(1), width) : offsetOf(offset);
-  return { isSigned: sign === 'i', width, offset: position };
+  return { isSigned, width, offset: position };
 }
 
 /** Returns the bytes that contain a field as one number (`bits`), and the field's `shift` within that number. */
@@ -106,12 +104,12 @@ function withField(
 }
 
 function fit(value: bigint, { isSigned, width }: Field, overflow: Overflow): bigint | null {
-  const range = 1n << BigInt(width);
-  const [min, max] = isSigned ? [-range / 2n, range / 2n - 1n] : [0n, range - 1n];
-  if (value >= min && value <= max) return value;
+  const wrapped = isSigned ? BigInt.asIntN(width, value) : BigInt.asUintN(width, value);
+  if (wrapped === value || overflow === 'wrap') return wrapped;
   if (overflow === 'fail') return null;
-  if (overflow === 'sat') return value < min ? min : max;
-  return isSigned ? BigInt.asIntN(width, value) : BigInt.asUintN(width, value);
+  const max = (1n << BigInt(isSigned ? width - 1 : width)) - 1n;
+  if (value > max) return max;
+  return isSigned ? ~max : 0n;
 }
 
 /** What one step replies, and the field's value before and after it. `after` is null if the step wrote nothing. */
