@@ -136,7 +136,8 @@ export interface RuleSet {
    */
   readonly scansByCount: boolean;
   /**
-   * Whether every command that changes a part of a long string keeps it in chunks. If not, only the bit commands do.
+   * Whether a command on a part of a string works on that part alone, and pays only for it. If not, APPEND, SETRANGE
+   * and BITOP store a whole string, SETRANGE pads at most 1 MiB, and PFADD and PFMERGE encode all registers afresh.
    * @internal
    */
   readonly chunksLongStrings: boolean;
