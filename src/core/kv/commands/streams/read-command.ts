@@ -152,6 +152,10 @@ function deliverAgain(
   });
 }
 
+function isBlock(word: ByteString): boolean {
+  return word.length === 'block'.length && word.toLowerCase() === 'block';
+}
+
 function common(isGroup: boolean) {
   return {
     group: 'stream',
@@ -161,7 +165,9 @@ function common(isGroup: boolean) {
     keys: null,
     hasMovableKeys: true,
     findKeys: (args) => readReading(args, isGroup).sources.map(({ key }) => key),
-    timeout: (args) => unlessRefused(() => readReading(args, isGroup).timeoutPlace),
+    // A node asks several times for each call, so spare those without BLOCK the parsing.
+    timeout: (args) =>
+      args.some(isBlock) ? unlessRefused(() => readReading(args, isGroup).timeoutPlace) : null,
   } satisfies Partial<CommandSpec>;
 }
 
