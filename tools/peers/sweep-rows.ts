@@ -13,7 +13,7 @@ export interface SweepRow {
   readonly inRedis?: string;
   /** True if the call is not pipelined: it leaves no work for a second one, or clients usually wait for its reply. */
   readonly isAlone?: boolean;
-  /** True if a reply of 0 does not mean that the call had no work. */
+  /** True if a reply of 0 or of nothing does not mean that the call had no work. */
   readonly mayReplyZero?: boolean;
 }
 
@@ -77,6 +77,7 @@ const geo: Written[] = [
   'GEOHASH places {member}',
   'GEOSEARCH places FROMLONLAT {place} BYRADIUS 3 km ASC WITHDIST',
   'GEOSEARCH places FROMMEMBER {member} BYBOX 400 400 km ASC COUNT 10',
+  'GEOSEARCH places FROMLONLAT {place} BYRADIUS 500 km COUNT 3 ANY',
   'GEOSEARCHSTORE result places FROMLONLAT {place} BYRADIUS 3 km',
   'GEORADIUS places {place} 3 km WITHCOORD',
   'GEORADIUS_RO places {place} 3 km',
@@ -161,9 +162,11 @@ const lists: Written[] = [
   'LRANGE list {r} {r+10}',
   'LINDEX list {r}',
   'LPOS list {member+10}',
+  'LPOS list member:000002',
   'LSET list {r} {value}',
   'LREM list 1 new:{i} => LINSERT list BEFORE {member} new:{i}',
   'LPUSH list new:{i} => LREM list 1 new:{i}',
+  'RPUSH list new:{i} => LREM list -1 new:{i}',
   'RPUSH list new:{i} => LREM list 0 new:{i}',
   'LTRIM list 0 {n}; LPUSH list {value}',
   'LTRIM list 0 {n} => LPUSH list {value}',
@@ -198,6 +201,7 @@ const sets: Written[] = [
   'SSCAN set 0 COUNT 20',
   'SINTER set set2',
   'SINTER set tinyset',
+  { call: 'SINTER set missing', mayReplyZero: true },
   'SINTERSTORE result set set2',
   'SINTERSTORE result set tinyset',
   'SINTERCARD 2 set set2',

@@ -81,6 +81,8 @@ test('a transaction that exceeds its work limit midway fails later expensive com
 
 for (const line of [
   'sinter s few',
+  'sintercard 2 s s limit 5',
+  'zintercard 2 z s limit 5',
   'sinter s missing',
   'lpos l m7',
   'lpos l m9990 rank -1',
@@ -107,6 +109,8 @@ for (const line of [
 
 for (const line of [
   'lpos l m5000',
+  'sintercard 2 s s limit 5000',
+  'zintercard 2 z s',
   'lrem l 0 m1',
   'lrem l -1 m1',
   'linsert l after absent m',

@@ -18,7 +18,7 @@ import { SortedSet } from '../values/sorted-set.ts';
 export const bytesPerVisit = 64;
 /** Commands on a collection up to this size are assumed to touch every element: a finer estimate is not worth it. */
 const wholeSizeMax = 1024;
-/** An estimate may search this many elements of a list, for an element of up to this length. */
+/** An estimate may try a command on this many elements, and search a list for an element of up to this length. */
 const probedElementsMax = 128;
 const probedBytesMax = 4096;
 
@@ -34,10 +34,12 @@ export type SetOperation = 'union' | 'inter' | 'diff';
 /**
  * Estimates the members that a set operation reaches in the keys that `sourcesIn` finds. An intersection walks its
  * smallest set, and a difference its first. Both only look those members up in the other sets.
+ * @param endsWithin Tries whether the command reaches its LIMIT by walking at most `walkedMax` members.
  */
 export function combinedMembers(
   operation: SetOperation,
   sourcesIn: (args: Args) => Args,
+  endsWithin?: (store: Store, args: Args, walkedMax: number) => boolean,
 ): Estimate {
   return (store, args) => {
     if (operation === 'union' || !store.owner.rules.chargesReachedElements)
@@ -45,6 +47,8 @@ export function combinedMembers(
     const sizes = sourcesIn(args).map((key) => sizeOf(store.value(key)));
     const [first = 0] = sizes;
     const walked = operation === 'diff' ? first : sizes.reduce((a, b) => Math.min(a, b), first);
+    const probed = Math.floor(probedElementsMax / sizes.length);
+    if (walked > probedElementsMax && endsWithin?.(store, args, probed)) return probedElementsMax;
     return sizes.reduce((sum, size) => sum + Math.min(size, walked), 0);
   };
 }

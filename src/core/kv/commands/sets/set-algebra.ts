@@ -16,14 +16,21 @@ type Members = DictionaryEntry<null>[];
 
 const { read, write } = basesOf('set');
 
-/** Returns up to `countMax` members that are in every set. Iterates over the smallest set. */
-function intersection(sets: Sets, countMax = Number.POSITIVE_INFINITY): Members {
+/** Returns up to `countMax` members that are in every set, among the first `walkedMax` of the smallest set. */
+function intersection(
+  sets: Sets,
+  countMax = Number.POSITIVE_INFINITY,
+  walkedMax = Number.POSITIVE_INFINITY,
+): Members {
   if (!sets.every((set) => set !== undefined)) return [];
   const [smallest, ...others] = sets.toSorted((a, b) => a.size - b.size);
   const finders = others.map((set) => set.finder());
   const members: Members = [];
+  let walked = 0;
   for (const part of smallest?.entries() ?? [])
     for (const entry of part) {
+      walked += 1;
+      if (walked > walkedMax) return members;
       if (finders.every((find) => find(entry))) members.push(entry);
       if (members.length >= countMax) return members;
     }
@@ -108,6 +115,12 @@ function runInterCard(store: Store, args: Args): Reply {
   return integerReply(intersection(sets, countMax).length);
 }
 
+function reachesLimit(store: Store, args: Args, walkedMax: number): boolean {
+  const { keys, countMax } = readInterCard(args);
+  const sets = keys.map((key) => store.read(key, MemberSet));
+  return countMax <= walkedMax && intersection(sets, countMax, walkedMax).length === countMax;
+}
+
 export const setAlgebraCommands: readonly CommandSpec[] = [
   ...commandsFor('inter', 'in all the given sets'),
   ...commandsFor('union', 'in any of the given sets'),
@@ -120,7 +133,7 @@ export const setAlgebraCommands: readonly CommandSpec[] = [
     since: '7.0.0',
     summary: 'Counts the members that are in all the given sets, stopping at LIMIT.',
     cost: {
-      elements: combinedMembers('inter', countedKeys(0)),
+      elements: combinedMembers('inter', countedKeys(0), reachesLimit),
       sizes: [longElementsOfKeys],
       inScripts: ['thorough', 'slow'],
     },

@@ -31,6 +31,8 @@ interface Combination {
   readonly aggregate: Aggregate;
   readonly hasScores: boolean;
   readonly countMax: number;
+  /** How many members of its smallest set an intersection looks up at most. */
+  readonly walkedMax?: number;
 }
 
 /** An input set, whose scores are multiplied by `weight`. */
@@ -129,7 +131,7 @@ function unite(sources: readonly (Source | null)[], { aggregate }: Combination):
 
 function intersect(
   [smallest, ...others]: readonly (Source | null)[],
-  { aggregate, countMax }: Combination,
+  { aggregate, countMax, walkedMax = Number.POSITIVE_INFINITY }: Combination,
 ): Scored[] {
   const finders = others.map(scoreFinder);
   const aggregateOf = (entry: Scored) => {
@@ -142,8 +144,11 @@ function intersect(
     return score;
   };
   const common: Scored[] = [];
+  let walked = 0;
   for (const part of partsOf(smallest))
     for (const entry of part) {
+      walked += 1;
+      if (walked > walkedMax) return common;
       const score = aggregateOf(entry);
       if (score !== undefined) common.push(withValue(entry, score));
       if (common.length >= countMax) return common;
@@ -224,6 +229,12 @@ function storeCommand(operation: SetOperation, since: string): CommandSpec {
 
 const counted: Form = { name: 'zintercard', operation: 'inter', isCounted: true };
 
+function reachesLimit(store: Store, args: Args, walkedMax: number): boolean {
+  const combination = { ...readCombination(args, counted, store.owner.rules), walkedMax };
+  const { countMax } = combination;
+  return countMax <= walkedMax && combine(store, 'inter', combination).length === countMax;
+}
+
 export const sortedSetAlgebraCommands: readonly CommandSpec[] = [
   combineCommand('union', 'in any of the given sorted sets'),
   combineCommand('inter', 'in all the given sorted sets'),
@@ -239,7 +250,7 @@ export const sortedSetAlgebraCommands: readonly CommandSpec[] = [
     since: '7.0.0',
     summary: 'Counts the members that are in all the given sorted sets, stopping at LIMIT.',
     cost: {
-      elements: combinedMembers('inter', countedKeys(0)),
+      elements: combinedMembers('inter', countedKeys(0), reachesLimit),
       sizes: [longElementsOfKeys],
       inScripts: ['thorough', 'tree', 'slow'],
     },
