@@ -19,6 +19,11 @@ const members = Array.from({ length: size }, (_, at) => `m${at}`);
 
 before(() => {
   client.run(['sadd', 's', ...members]);
+  client.run([
+    'geoadd',
+    'g',
+    ...members.flatMap((member, at) => [`${13 + at / size}`, '48', member]),
+  ]);
   client.run(['rpush', 'l', ...members]);
   client.run(['zadd', 'z', ...members.flatMap((member, at) => [`${at}`, member])]);
   for (const member of members) client.run(['xadd', 'x', '*', 'f', member]);
@@ -81,6 +86,7 @@ test('a transaction that exceeds its work limit midway fails later expensive com
 
 for (const line of [
   'sinter s few',
+  'geosearch g fromlonlat 13 48 byradius 500 km count 3 any',
   'sintercard 2 s s limit 5',
   'zintercard 2 z s limit 5',
   'sinter s missing',
@@ -109,6 +115,7 @@ for (const line of [
 
 for (const line of [
   'lpos l m5000',
+  'geosearch g fromlonlat 13 48 byradius 500 km count 3',
   'sintercard 2 s s limit 5000',
   'zintercard 2 z s',
   'lrem l 0 m1',

@@ -143,13 +143,23 @@ export function countNear(set: SortedSet, area: Area): number {
   return count;
 }
 
-/** Returns the members located in the area. Stops after `countMax` matches, which need not be the closest. */
-export function findIn(set: SortedSet, area: Area, countMax = Number.POSITIVE_INFINITY): Found[] {
+/**
+ * Returns the members located in the area. Stops after `countMax` matches, which need not be the closest, or after it
+ * has compared `comparedMax` members with the area.
+ */
+export function findIn(
+  set: SortedSet,
+  area: Area,
+  countMax = Number.POSITIVE_INFINITY,
+  comparedMax = Number.POSITIVE_INFINITY,
+): Found[] {
   const found: Found[] = [];
+  let compared = 0;
   for (const [from, to] of ranksNear(set, area)) {
     for (const part of set.parts(from, to))
       for (const { key, value, hash } of part) {
-        if (found.length >= countMax) return found;
+        if (found.length >= countMax || compared >= comparedMax) return found;
+        compared += 1;
         const place = placeOf(value);
         const distance = distanceWithin(area, place);
         if (distance !== null) found.push({ key, value, hash, place, distanceM: distance });

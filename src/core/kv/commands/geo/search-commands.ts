@@ -206,13 +206,18 @@ function prepare(store: Store, args: Args, form: Form) {
 
 /** The estimated time, in microseconds, to check that one member is in the search area and to format it. */
 const visitsPerMember = 4;
+/** A search with ANY usually ends early, so its estimate tries it on this many members. */
+const probedMembersMax = 32;
 
 /** Estimates the cost of a search (see command-spec/command-cost.ts). Throws the same parse errors as the search itself. */
 function estimateSearch(store: Store, args: Args, form: Form): number {
   const { set, search } = prepare(store, args, form);
-  const { center, shape } = search;
+  const { center, shape, count, isAny } = search;
   if (!set || !center || center === 'missing' || !shape) return 0;
-  return visitsPerMember * countNear(set, { center, shape });
+  const area = { center, shape };
+  const isProbed = isAny && count <= probedMembersMax && store.owner.rules.chargesReachedElements;
+  const endsEarly = isProbed && findIn(set, area, count, probedMembersMax).length === count;
+  return visitsPerMember * (endsEarly ? probedMembersMax : countNear(set, area));
 }
 
 function runSearch(store: Store, args: Args, form: Form): Reply {
