@@ -10,6 +10,7 @@ import {
 } from './collection-calls.ts';
 import { geoCalls, hyperLogLogCalls } from './estimate-calls.ts';
 import { functionCalls } from './function-calls.ts';
+import { largeCollectionCalls, longStringCalls } from './large-calls.ts';
 import { streamCalls, streamGroupCalls } from './stream-calls.ts';
 import { databaseCalls, dateCalls, keyCalls, stringCalls } from './string-calls.ts';
 
@@ -27,6 +28,8 @@ export const callGroups = {
   sets: setCalls,
   'sorted sets': sortedSetCalls,
   'sorted sets in lexicographic order': lexicalCalls,
+  'large collections': largeCollectionCalls,
+  'long strings': longStringCalls,
   streams: streamCalls,
   'consumer groups': streamGroupCalls,
 };

@@ -2,6 +2,7 @@
 
 import { Prng } from '../../../src/core/base/index.ts';
 import { findCommand } from '../../../src/core/kv/index.ts';
+import { sha1 } from '../../../src/core/lua/index.ts';
 import { formsByName } from '../../core/fuzz/command-forms.ts';
 import { CommandGenerator, firstCommands } from '../../core/fuzz/command-generator.ts';
 import { wordKinds } from '../../core/fuzz/command-words.ts';
@@ -13,9 +14,7 @@ const names = [...formsByName.keys()].filter((name) => findCommand(name)?.since 
 /** Calls whose replies cannot be compared. Each pattern is matched against the words of a call, joined by spaces. */
 const incomparable: readonly RegExp[] = [
   // Each server chooses its own random numbers and cursors. The other groups ask for all elements instead.
-  /\b(spop|.randmember|hrandfield|randomkey|[hsz]?scan) |^randomkey|math\.random/i,
-  // The frozen clock of Redis is half a millisecond ahead.
-  new RegExp(`'time'|${wordKinds.sha?.usual[2]}`),
+  /\b(spop|.randmember|hrandfield|randomkey|[hsz]?scan) |^randomkey/i,
   // Redis defines ranges of members only if all scores are equal, as they are in a group of their own.
   /bylex|zlexcount/i,
   // Help, statistics, and what a node refuses.
@@ -23,20 +22,43 @@ const incomparable: readonly RegExp[] = [
   // An error quotes a name without its control characters, and shortens a long one.
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the characters in question
   /\b(x[a-z]+|object|script|function) .*([\0-\x1f]|x{500})/is,
+  /pcall.* swapdb/is,
   // Offsets and times beyond a node's limits, and indexes that overflow in Redis.
   /\b([gs]etbit|setrange|bitfield(_ro)?|lset) .*\d{9}/is,
   /\b(p?expire(at)?|p?setex|[ep]x(at)?) .*\d{16}/is,
   /\bb[lrz]\w+ .*1e-?4\d\d/is,
 ];
 
+/** The scripts that show a random number or the microseconds, or whose reply exceeds a node's limits, and their hashes. */
+const { usual = [], awkward = [] } = wordKinds.script ?? {};
+const incomparableScripts = [...usual, ...awkward]
+  .filter((script) => /random|t\[1\] = t|rep\(9000/.test(script))
+  .flatMap((script) => [script, sha1(script)]);
+
 function isComparable(call: Call): boolean {
   const text = call.join(' ');
+  if (call.some((word) => incomparableScripts.includes(word.trim()))) return false;
   return !incomparable.some((pattern) => pattern.test(text));
+}
+
+/** The share of calls that get two mistakes, which shows whether the same one is reported. */
+const spoiledShare = 0.15;
+const mistakes = ['x', '-1', '0', '', 'hash1', 'string1', 'none'];
+
+function drawCall(name: string, seed: number): Call {
+  const prng = new Prng(seed);
+  const drawn = new CommandGenerator(prng).draw(name);
+  // The server, not the state machine, caches the script of EVAL_RO. A blank keeps EVALSHA from asking for it.
+  const words =
+    name === 'eval_ro' ? drawn.map((word, at) => (at === 1 ? `${word} ` : word)) : drawn;
+  if (words.length === 1 || !prng.chance(spoiledShare)) return words;
+  const spoil = (call: Call) => call.with(1 + prng.below(call.length - 1), prng.pick(mistakes));
+  return spoil(spoil(words));
 }
 
 export const grammarCalls = fc
   .tuple(fc.constantFrom(...names), fc.noBias(fc.nat()))
-  .map(([name, seed]): Call => new CommandGenerator(new Prng(seed)).draw(name))
+  .map(([name, seed]) => drawCall(name, seed))
   .filter(isComparable);
 
 export const grammarStart = firstCommands(new Prng(1)).filter(

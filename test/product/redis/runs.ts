@@ -31,7 +31,6 @@ const batchesMax = 1000;
 const luaShow = `local function show(value)
   if type(value) ~= 'table' then return type(value) .. ' ' .. tostring(value) end
   local parts = {}
-  value.ignore_error_stats_update = nil
   for key, item in pairs(value) do parts[#parts + 1] = show(key) .. ' = ' .. show(item) end
   table.sort(parts)
   return '{' .. table.concat(parts, ', ') .. '}'
@@ -80,12 +79,15 @@ function mayBlock([name = '', ...args]: Call): boolean {
 
 /** Returns the lines that send a command by a route, or by the nearest route on which the replies can be compared. */
 function routed(call: Call, wanted: Route, isQueued: boolean): Line[] {
+  // Scripts may not call these. SWAPDB is forbidden only on a node.
+  const [name = ''] = call;
+  if (name === 'swapdb' || findCommand(name)?.group === 'scripting') return [lineOf(call)];
   const showsOrder = (wanted === 'types' || wanted === 'resp3') && unorderedIn(call) > 0;
-  const staysOut = isQueued ? call[0] === 'select' : mayBlock(call);
+  const staysOut = isQueued ? name === 'select' : mayBlock(call);
   const route = showsOrder || (wanted === 'alone' && staysOut) ? 'pcall' : wanted;
   const line = lineOf([...routes[route], ...call], call);
   // DBSIZE in Redis counts the expired keys that no command has met yet.
-  return call[0] === 'dbsize' ? [lineOf(['scan', '0', 'count', '1000']), line] : [line];
+  return name === 'dbsize' ? [lineOf(['scan', '0', 'count', '1000']), line] : [line];
 }
 
 function transactionOf(queued: readonly Line[]): Line[] {

@@ -20,7 +20,7 @@ import { denialOf, describeDenial, type JudgedCommand } from '../users/permissio
 import { mayWait } from '../waiting.ts';
 import type { Callee } from './callees.ts';
 import { aclCheckSteps, commandSteps, messageSteps } from './command-steps.ts';
-import { refuseWrite } from './plain-commands.ts';
+import { readOnlyReply, refuseWrite } from './plain-commands.ts';
 import type { ScriptProtocol } from './script-replies.ts';
 export interface ScriptScope {
   /** The selected database. */
@@ -58,6 +58,9 @@ const localNames = new Set(
   'command info lastsave memory pubsub readonly readwrite waitaof'.split(' '),
 );
 
+/** Longer than any subcommand, so that a huge argument is not converted to lower case. */
+const subcommandCharsMax = 32;
+
 const unknown = errorReply('ERR Unknown Redis command called from script');
 const refused = errorReply('ERR This Redis command is not allowed from script');
 const invalidCheck = errorReply('ERR Invalid command passed to redis.acl_check_cmd()');
@@ -92,11 +95,15 @@ function runCommand(scope: ScriptScope, callee: Callee, spelling: ByteString, ar
   const { rules } = owner;
   const spec = callee.spec as CommandSpec;
   if (rules.unknownToScripts.includes(callee.name)) return unknown;
-  if (!hasRightArity(arityUnder(rules, spec), args.length)) return wrongArity;
+  const malformed = malformationOf(spec, args, rules);
+  if (malformed) return malformed;
   const denied = denialFor(store, spec, args);
   if (denied) return denied;
   const refusal = callee.isWrite && beginWrite(scope, spec, args);
   if (refusal) return refusal;
+  // PFCOUNT counts as a write where a script is declared read-only, but not where a follower runs it as a read.
+  if (scope.isReadOnly && spec.isPausedWithWrites && rules.repliesAs72 && !store.scripts.refusal)
+    return readOnlyReply;
   if (
     callee.readsStreams &&
     (rules.parsesKeywords ? mayWait({ spec, args }) : hasBlockBeforeStreams(args))
@@ -109,6 +116,15 @@ function runCommand(scope: ScriptScope, callee: Callee, spelling: ByteString, ar
     );
   checkWrites(scope);
   return reply;
+}
+
+/** Returns the error for an unknown subcommand or a wrong number of arguments. */
+function malformationOf(spec: CommandSpec, args: Args, rules: RuleSet): Reply | null {
+  if (!hasRightArity(arityUnder(rules, spec), args.length)) return wrongArity;
+  if (!rules.repliesAs72 || !spec.subcommands) return null;
+  const word = args[0]?.slice(0, subcommandCharsMax).toLowerCase() ?? '';
+  if (!Object.hasOwn(spec.subcommands, word)) return unknown;
+  return spec.checkSubcommand?.(args) ? wrongArity : null;
 }
 
 function checkWrites({ store, usedBytesMax, writtenKeyBytesBefore }: ScriptScope): void {

@@ -19,7 +19,9 @@ import { sortSteps } from '../keys/sort-command.ts';
 import type { JudgedCommand } from '../users/permissions.ts';
 import { elementScanSteps, messageSteps } from './command-steps.ts';
 
-const readOnlyReply = errorReply('ERR Write commands are not allowed from read-only scripts.');
+export const readOnlyReply = errorReply(
+  'ERR Write commands are not allowed from read-only scripts.',
+);
 
 /** Returns the error for a read-only script that writes or publishes, or null if the node lets this call run. */
 export function refuseWrite({ scripts }: Store, name: string, args: Args): Reply | null {
