@@ -5,6 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
+import { findCommand } from '../../../src/core/kv/index.ts';
 import { eventCases } from '../../core/kv/event-cases.ts';
 import { eventsOf, eventText } from '../../core/kv/keyspace-events.ts';
 import { MachineClient } from '../../core/kv/transcript.ts';
@@ -32,6 +33,11 @@ async function start() {
   return { redis, listener };
 }
 
+/** Puts a blocking command into a transaction, in which it does not wait. */
+function withoutWaiting(words: readonly string[]): Step {
+  return findCommand(words[0] ?? '')?.timeout ? [['multi'], words, ['exec']] : [words];
+}
+
 /** Returns the text of a bulk string. */
 function textOf(reply: ReplyTree | undefined): string {
   return (reply && 'line' in reply && reply.line.split('\r\n')[1]) || '';
@@ -48,7 +54,10 @@ async function notificationsFromRedis(steps: readonly Step[], letters: string) {
   await redis.ask([
     ...[['select', '0'], ['flushall'], ['function', 'flush']],
     ['config', 'set', 'notify-keyspace-events', `E${letters}`],
-    ...steps.flatMap((step) => [...step, ['publish', '__keyevent@step', '']]),
+    ...steps.flatMap((step) => [
+      ...step.flatMap(withoutWaiting),
+      ['publish', '__keyevent@step', ''],
+    ]),
     ['publish', '__keyevent@end', ''],
   ]);
   const heard: { database: number; name: string; key: string }[][] = [[]];

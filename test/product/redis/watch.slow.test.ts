@@ -205,8 +205,8 @@ for (const [what, calls] of Object.entries(callGroups)) {
     const property = fc.asyncProperty(drawn, async (list) => {
       const servers = await begin();
       const isKey = (word: string) => /^[a-z]+[1-3]$/.test(word);
-      const all = list.flatMap(({ words }) => words.filter(isKey));
-      for (const { words } of list) {
+      const all = list.flatMap((words) => words.filter(isKey));
+      for (const words of list) {
         const own = words.filter(isKey);
         // Redis counts PFCOUNT as a write when it caches its result in the value.
         if (words[0] === 'pfcount') await send(servers, [words]);

@@ -138,6 +138,8 @@ function readAutoClaim(
 }
 
 function runXautoClaim(store: Store, args: Args, nowMs: number): Reply {
+  // Redis reports a missing key even if the options are wrong.
+  store.owner.events?.missed(store.number, args[0] ?? '');
   const { from, countMax, claim: given } = readAutoClaim(args, nowMs, store.owner.rules);
   const [key = '', name = '', consumer = ''] = args;
   checkGroup(store, key, name, consumer);
