@@ -36,6 +36,7 @@ export { relay } from './relay.ts';
 export { afterNextPoll, RelayQueue } from './relay-queue.ts';
 export { isSameFile } from './same-file.ts';
 export { endingSignals, hasJobControl, reloadSignal } from './signals.ts';
+export { SleepMeter } from './sleep-meter.ts';
 export { checkPathNames, isDevice, writeToDevice } from './special-paths.ts';
 export {
   codeOrMessageOf,

@@ -2,7 +2,11 @@
 
 import type { ClusterClock } from '../../core/control/index.ts';
 import type { Replica } from '../../core/replica/index.ts';
+import type { SleepMeter } from '../platform/index.ts';
 import type { StoredClockMark } from '../storage/index.ts';
+
+/** If the date gains this much on the cluster's clock, the host may have slept. Asking the system in each turn is slow. */
+const sleepMsMin = 1000;
 
 export class ClockReader {
   readonly #clock: ClusterClock;
@@ -11,12 +15,21 @@ export class ClockReader {
   #knownHungMs: number;
   readonly #dateMs: () => number;
   readonly #isTrusted: boolean;
+  readonly #sleep: Pick<SleepMeter, 'take'> | null;
+  /** The date minus the cluster's clock, at the last `update`. */
+  #dateAheadMs = Number.NEGATIVE_INFINITY;
 
   /**
    * `dateMs` returns Unix time in whole milliseconds. With `isTrusted`, the replica is not notified of clock changes,
    * which models a node that is unaware that its clock is wrong.
    */
-  constructor(clock: ClusterClock, dateMs = Date.now, isTrusted = false) {
+  constructor(
+    clock: ClusterClock,
+    dateMs = Date.now,
+    isTrusted = false,
+    sleep: Pick<SleepMeter, 'take'> | null = null,
+  ) {
+    this.#sleep = sleep;
     this.#isTrusted = isTrusted;
     this.#clock = clock;
     this.#dateMs = dateMs;
@@ -34,14 +47,23 @@ export class ClockReader {
    * The disturbance count is read before the time, so one between the two reads is reported by the next call.
    */
   update(replica: Replica): void {
-    const { changeCount } = this.#clock;
-    replica.handle({ type: 'clock', nowMs: this.#clock.nowMs, dateMs: this.#dateMs() });
+    const { changeCount, nowMs } = this.#clock;
+    const dateMs = this.#dateMs();
+    replica.handle({ type: 'clock', nowMs, dateMs });
+    if (dateMs - nowMs >= this.#dateAheadMs + sleepMsMin) this.#countSleep(replica);
+    this.#dateAheadMs = dateMs - nowMs;
     if (changeCount === this.#knownChanges) return;
     this.#knownChanges = changeCount;
     if (!this.#isTrusted) replica.handle({ type: 'timeDisturbed' });
     const { hungMs } = this.#clock;
     if (hungMs > this.#knownHungMs) replica.hangEnded(hungMs - this.#knownHungMs);
     this.#knownHungMs = hungMs;
+  }
+
+  /** The host's sleep is a hang of all its nodes, during which keys go on expiring. */
+  #countSleep(replica: Replica): void {
+    const sleptMs = (this.#sleep?.take() ?? 0) * this.#clock.speed;
+    if (sleptMs > 0) replica.hangEnded(sleptMs);
   }
 
   /** Returns the mark to store ahead of the replica's write, if one is due. Its `nowMs` includes hangs. */
@@ -60,6 +82,8 @@ export class ClockReader {
     const { nowMs, id } = this.#clock;
     replica.handle({ type: 'clock', nowMs, dateMs });
     const isSameClock = mark.clockId === id;
+    // The date already includes any sleep so far.
+    if (!isSameClock) this.#sleep?.take();
     replica.resumeClock(
       mark,
       isSameClock ? nowMs + this.#knownHungMs - mark.nowMs : dateMs - mark.dateMs,

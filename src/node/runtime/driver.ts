@@ -23,6 +23,7 @@ import {
   type SnapshotDrop,
 } from '../../core/raft/index.ts';
 import type { AdminAnswer, Answer, Effects, Input, Replica } from '../../core/replica/index.ts';
+import { SleepMeter } from '../platform/index.ts';
 import type { StoredClockMark } from '../storage/index.ts';
 import { ClockReader } from './clock-reader.ts';
 import { type DriverRequest, GatheredRequests } from './gathered-requests.ts';
@@ -143,7 +144,7 @@ export class Driver {
     this.#clock = clock;
     this.#effectHandlers = effectHandlers;
     this.held = held;
-    this.#clockReader = new ClockReader(clock, Date.now, trustsClock);
+    this.#clockReader = new ClockReader(clock, Date.now, trustsClock, new SleepMeter());
     this.#raft = replica.raftState;
   }
 

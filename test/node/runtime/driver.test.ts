@@ -310,6 +310,24 @@ test('adjusting the clock signals a node to drop its leader lease, unless the no
   assert.deepEqual(heard, [['clock', 'timeDisturbed'], ['clock']]);
 });
 
+test("the host's sleep counts for expiry, but a jump of the date alone does not", (t) => {
+  const { clock } = drive(t, [n1, n2]);
+  const host = { dateMs: 0, sleptMs: [0, 0, 60_000] };
+  const reader = new ClockReader(clock, () => host.dateMs, false, {
+    take: () => host.sleptMs.shift() ?? assert.fail(),
+  });
+  const counted: number[] = [];
+  const replica = {
+    handle() {},
+    hangEnded: (ms: number) => counted.push(ms),
+  } as unknown as Replica;
+  for (const dateMs of [0, 1, 600_000, 660_000]) {
+    host.dateMs = dateMs;
+    reader.update(replica);
+  }
+  assert.deepEqual(counted, [60_000]);
+});
+
 test('a follower calls its whenIdle() callback only after its pending disk write has finished', async (t) => {
   const node = drive(t, [n1, n2, n3]);
   setSpeed(node, 0);
