@@ -13,7 +13,8 @@
  * Effects may be carried out in any order: a message or an answer is released only once what it relies on is
  * on a disk. `Effects` documents the guarantees of each.
  *
- * - `persist`: write it as one atomic batch, sync it, and then pass in the input `persisted`.
+ * - `persist`: write it as one atomic batch, sync it, and then pass in the input `persisted`. If keys should expire
+ *   while all nodes are down, also store what `takeClockMark` returns, and pass it to `resumeClock` at the next start.
  * - `messages`: send them. They may be lost.
  * - `answers`: each has the request that you passed in, the same object, and its outcome. After
  *   `uncertain` a write may or may not take effect; after `notLeader` it will not.
@@ -37,6 +38,7 @@ export {
   type AdminAnswer,
   type AdminRequest,
   type Answer,
+  type ClockMark,
   defaultReplicaOptions,
   type Effects,
   type Input,

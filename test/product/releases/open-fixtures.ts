@@ -4,11 +4,13 @@
  */
 
 import assert from 'node:assert/strict';
+import { rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { createClusterData } from '../../../src/engines/cluster/index.ts';
 import { isWindows } from '../../../src/node/platform/system.ts';
 import { describeData, restoreBackup } from '../../../src/node/runtime/index.ts';
+import { clockMarkName } from '../../../src/node/storage/log/clock-mark-file.ts';
 import { startCluster } from '../../../src/programs/library/index.ts';
 import { LetoNodes } from '../../helpers/leto.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
@@ -28,6 +30,26 @@ export function unpack(t: TestContext, fixture: DataFixture): string {
   const folder = temporaryFolder(t);
   unpackFixture(fixture, folder);
   return folder;
+}
+
+/** Keeps the keys of a fixture from expiring as it gets older. */
+function forgetDowntime(folder: string): void {
+  for (const node of nodeFolders(folder))
+    rmSync(join(node, 'raft-log', clockMarkName), { force: true });
+}
+
+/** Returns the data folder of a cluster of one node, restored from the fixture's backup, and the backup's date. */
+export async function restoreFixture(t: TestContext, fixture: DataFixture) {
+  const folder = unpack(t, fixture);
+  const dataDir = join(folder, 'restored');
+  let takenMs = 0;
+  await createClusterData({ dataDir, nodes: 1 }, (clusterId, nodes) =>
+    restoreBackup(join(folder, backupName), ({ takenAt }) => {
+      takenMs = Date.parse(takenAt);
+      return nodes.map((node) => ({ ...node, clusterId, voters: ['n1'] }));
+    }),
+  );
+  return { dataDir, takenMs };
 }
 
 /** Asserts that the whole state of the leader at `port` equals `expected`. */
@@ -86,6 +108,7 @@ function testData(fixture: DataFixture): void {
     const data = join(unpack(t, fixture), dataName);
     const run = (leaders: readonly string[], use: Use) =>
       program === 'leto' ? withLeto(t, ['-raftdir', data], use) : withCluster(data, leaders, use);
+    forgetDowntime(data);
     const files = readFiles(data);
     for (const node of nodeFolders(data)) {
       const lines = await describeData(node === data ? 'id1' : basename(node), node);
@@ -101,13 +124,8 @@ function testData(fixture: DataFixture): void {
 function testBackup(fixture: DataFixture): void {
   const { commit, name, state } = fixture;
   test(`backup "${name}" written by commit ${commit} restores completely and accepts writes`, async (t) => {
-    const folder = unpack(t, fixture);
-    const dataDir = join(folder, 'restored');
-    await createClusterData({ dataDir, nodes: 1 }, (clusterId, nodes) =>
-      restoreBackup(join(folder, backupName), () =>
-        nodes.map((node) => ({ ...node, clusterId, voters: ['n1'] })),
-      ),
-    );
+    const { dataDir } = await restoreFixture(t, fixture);
+    forgetDowntime(dataDir);
     await withCluster(dataDir, ['n1'], (port) => checkAndWrite(port, { ...state, voters: ['n1'] }));
   });
 }

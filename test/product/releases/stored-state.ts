@@ -130,10 +130,7 @@ async function readKeys(ask: Ask, names: Words): Promise<Record<string, Key>> {
   return Object.fromEntries(keys);
 }
 
-/**
- * TTLs only count down while a cluster runs, so the remaining hours do not depend on a fixture's
- * age.
- */
+/** The remaining hours do not depend on a fixture's age, as long as its folders have no clock mark. */
 async function readKey(ask: Ask, key: string): Promise<Key> {
   const type = (await ask('type', key).catch(orElse('string'))) as string;
   const leftMs = (await ask('pttl', key)) as number;

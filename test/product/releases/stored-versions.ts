@@ -8,6 +8,7 @@ import { beforeLog, noTerm } from '../../../src/core/raft/index.ts';
 import { encodeHeader } from '../../../src/node/storage/backup/backup-format.ts';
 import { visitState } from '../../../src/node/storage/index.ts';
 import { formatVersion } from '../../../src/node/storage/leveldb/format-version.ts';
+import { clockMarkName } from '../../../src/node/storage/log/clock-mark-file.ts';
 import { markName } from '../../../src/node/storage/log/synced-mark.ts';
 import { newMachine } from '../../helpers/machines.ts';
 import { backupName } from './data-fixture.ts';
@@ -34,6 +35,7 @@ export async function versionsIn(folder: string): Promise<Set<string>> {
       found.add('chunk file 1');
     }
     if (existsSync(join(node, 'raft-log', markName))) found.add('synced mark 1');
+    if (existsSync(join(node, 'raft-log', clockMarkName))) found.add('clock mark 1');
     let isFirst = true;
     await visitState(node, {
       takeChunk: (data) => {
@@ -64,6 +66,7 @@ export function knownVersions(): string[] {
     'node data': formatVersion,
     'chunk file': 1,
     'synced mark': 1,
+    'clock mark': 1,
     backup: versionInLine(header),
     entry: latestReadBy((version) => newMachine().apply(String.fromCharCode(version))),
     snapshot: latestReadBy((version) =>
