@@ -116,8 +116,11 @@ function stepOf(words: Call, hasTtls: boolean): Step {
 async function compare(calls: readonly Call[], hasTtls: boolean): Promise<void> {
   const client = new MachineClient();
   const steps = calls.map((call) => stepOf(call, hasTtls));
-  const shown = (events: readonly string[], at: number) =>
-    `${calls[at]?.join(' ')} -> ${events.join(', ')}`;
+  const shown = (events: readonly string[], at: number) => {
+    const call = calls[at]?.join(' ') ?? '';
+    // SORT looks up the weights of a set's members in the set's own order, which is unspecified.
+    return `${call} -> ${(/^sort.* by /i.test(call) ? events.toSorted() : events).join(', ')}`;
+  };
   assert.deepEqual(
     steps.map((step) => eventsOf(client, step, true)).map(shown),
     (await eventsInRedis(steps, `${writeKinds}m`)).map(shown),
