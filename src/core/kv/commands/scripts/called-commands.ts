@@ -16,6 +16,7 @@ import type { Store } from '../../store/store.ts';
 import type { User } from '../../store/user.ts';
 import { mayDoAll } from '../../store/user.ts';
 import { hasBlockBeforeStreams } from '../keyword-search.ts';
+import { reachesBlock } from '../streams/reading.ts';
 import { denialOf, describeDenial, type JudgedCommand } from '../users/permissions.ts';
 import { mayWait } from '../waiting.ts';
 import type { Callee } from './callees.ts';
@@ -104,10 +105,7 @@ function runCommand(scope: ScriptScope, callee: Callee, spelling: ByteString, ar
   // PFCOUNT counts as a write where a script is declared read-only, but not where a follower runs it as a read.
   if (scope.isReadOnly && spec.isPausedWithWrites && rules.repliesAs72 && !store.scripts.refusal)
     return readOnlyReply;
-  if (
-    callee.readsStreams &&
-    (rules.parsesKeywords ? mayWait({ spec, args }) : hasBlockBeforeStreams(args))
-  )
+  if (callee.readsStreams && asksToBlock(spec, args, rules))
     return errorReply(`ERR ${spelling} command is not allowed with BLOCK option from scripts`);
   const reply = spec.check?.(args, rules) ?? spec.run(store, args, scope.nowMs);
   if (reply.type === 'error' && isLimitReply(reply) && rules.undoesEndedScripts)
@@ -125,6 +123,11 @@ function malformationOf(spec: CommandSpec, args: Args, rules: RuleSet): Reply | 
   const word = args[0]?.slice(0, subcommandCharsMax).toLowerCase() ?? '';
   if (!Object.hasOwn(spec.subcommands, word)) return unknown;
   return spec.checkSubcommand?.(args) ? wrongArity : null;
+}
+
+function asksToBlock(spec: CommandSpec, args: Args, rules: RuleSet): boolean {
+  if (rules.repliesAs72) return reachesBlock(args, spec.name === 'xreadgroup');
+  return rules.parsesKeywords ? mayWait({ spec, args }) : hasBlockBeforeStreams(args);
 }
 
 function checkWrites({ store, usedBytesMax, writtenKeyBytesBefore }: ScriptScope): void {

@@ -3,7 +3,7 @@
 import type { ByteString } from '../../../base/index.ts';
 import { type Args, countOf, numberOf, readOptions } from '../../arguments/arguments.ts';
 import type { TimeoutPlace } from '../../command-spec/command.ts';
-import { refuseCommand, refuseSyntax } from '../../replies/refusal.ts';
+import { refuseCommand, refuseSyntax, unlessRefused } from '../../replies/refusal.ts';
 import { latestRuleSet, type RuleSet } from '../../rule-sets.ts';
 
 export interface Reading {
@@ -16,11 +16,31 @@ export interface Reading {
   readonly sources: readonly { readonly key: ByteString; readonly from: ByteString }[];
 }
 
-export function readReading(words: Args, isGroup: boolean, rules = latestRuleSet): Reading {
+/** Returns whether the option BLOCK comes before any mistake in the arguments. */
+export function reachesBlock(words: Args, isGroup: boolean): boolean {
+  let isReached = false;
+  unlessRefused(() =>
+    readReading(words, isGroup, latestRuleSet, () => {
+      isReached = true;
+    }),
+  );
+  return isReached;
+}
+
+export function readReading(
+  words: Args,
+  isGroup: boolean,
+  rules = latestRuleSet,
+  onBlock?: () => void,
+): Reading {
   let group: Reading['group'] = null;
   const given = readOptions(words, {
     count: (next) => Math.max(0, numberOf(next())),
-    block: (next, _, at) => ({ at, ms: timeoutIn(next()) }),
+    block: (next, _, at) => {
+      const text = next();
+      onBlock?.();
+      return { at, ms: timeoutIn(text) };
+    },
     noack: () => isGroup || refuseGroupOption('NOACK'),
     group: (next) => {
       group = { name: next(), consumer: next() };
