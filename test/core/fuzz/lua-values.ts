@@ -85,7 +85,7 @@ const tables = [
   `{function_name = 'g', callback = type, flags = ${filled("t[i] = 'no-writes'")}}`,
   filled('t[i] = t[1] or ("x\\n"):rep(N)'),
   filled('t[i] = t[1] or {big_number = ("\\n"):rep(N)}'),
-  filled('t[i] = t[1] or {verbatim_string = {string = ("x"):rep(N)}}'),
+  filled('t[i] = t[1] or {verbatim_string = {format = "txt", string = ("x"):rep(N)}}'),
   filled('t[i] = {double = i / 7}'),
   filled('if i < 99 then t = setmetatable({}, {__index = t, __newindex = t}) end'),
   '(function() local t = {} for i = 0, 30 do t[2 ^ (30 - i)] = 1 end return t end)()',

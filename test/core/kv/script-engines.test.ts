@@ -8,7 +8,7 @@ import { run } from './transcript.ts';
 
 const library = "#!lua name=one\nredis.register_function('one', function() return 1 end)";
 
-test('each state machine has its own Lua engines and compiles a script or function only once', (t) => {
+test('each state machine has its own Lua engines and compiles a script or function only once in each', (t) => {
   const compile = t.mock.method(Engine.prototype, 'compile');
   for (const machine of [newMachine(), newMachine()]) {
     run(machine, ['function', 'load', library]);
@@ -17,6 +17,7 @@ test('each state machine has its own Lua engines and compiles a script or functi
       run(machine, ['fcall', 'one', '0']);
     }
   }
-  assert.equal(compile.mock.callCount(), 4);
-  assert.equal(new Set(compile.mock.calls.map((call) => call.this)).size, 4);
+  // The engines are for scripts, for loading libraries and for calling functions.
+  assert.equal(compile.mock.callCount(), 6);
+  assert.equal(new Set(compile.mock.calls.map((call) => call.this)).size, 6);
 });

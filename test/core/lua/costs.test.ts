@@ -147,12 +147,12 @@ test('FUNCTION LOAD and FCALL add the work of loading a library to their measure
       machine,
       'function',
       'load',
-      `#!lua name=${name}\nredis.register_function('${name}', type) ${code}`,
+      `#!lua name=${name}\nredis.register_function('${name}', function() end) ${code}`,
     );
   assert.ok(load('busy', 'for i = 1, 1e5 do end') > 100_000);
   const flags = "local flags = {} for i = 1, 1000 do flags[i] = 'no-writes' end";
   const register =
-    "redis.register_function{function_name = 'f' .. i, callback = type, flags = flags}";
+    "redis.register_function{function_name = 'f' .. i, callback = redis.log, flags = flags}";
   assert.ok(load('flagged', `${flags} for i = 1, 200 do ${register} end`) > 200_000);
   const comment = `--${'x'.repeat(warmBytesMax / 3)}`;
   load('a', comment);

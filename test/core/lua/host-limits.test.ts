@@ -51,7 +51,8 @@ test('a script cannot bypass the size limits on commands and replies by reusing 
     /called a command with more than 134217728 bytes/,
   );
   assert.match(reply('return t'), /returned more than 134217728 bytes/);
-  const verbatim = 'for i = 1, 600 do t[i] = {verbatim_string = {string = s}} end return t';
+  const verbatim =
+    'for i = 1, 600 do t[i] = {verbatim_string = {format = s, string = s}} end return t';
   assert.match(reply(verbatim), /returned more than 134217728 bytes/);
   assert.ok(reply("error(('\\n'):rep(1e6))").length < 70_000, 'an error is cut');
 });

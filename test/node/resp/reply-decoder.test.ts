@@ -144,8 +144,8 @@ test('RESP3 pushes, booleans, big numbers and verbatim strings are decoded', () 
   const bytes = Buffer.from('>1\r\n$1\r\na\r\n#t\r\n(12\r\n=6\r\ntxt:hi\r\n');
   assert.deepEqual(new ReplyDecoder().decode(bytes), [
     { type: 'array', items: [{ type: 'bulk', bytes: 'a' }], resp3: 'push' },
-    { type: 'integer', value: 1 },
-    { type: 'bulk', bytes: '12' },
-    { type: 'bulk', bytes: 'hi', resp3: 'text' },
+    { type: 'integer', value: 1, resp3: 'boolean' },
+    { type: 'bulk', bytes: '12', resp3: 'bigNumber' },
+    { type: 'bulk', bytes: 'hi', resp3: 'text', format: 'txt' },
   ]);
 });

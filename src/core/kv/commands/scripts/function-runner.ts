@@ -68,7 +68,9 @@ export class FunctionRunner {
   load({ scripts, owner }: Store, code: ByteString): FunctionLibrary {
     const { name } = readLibraryHeader(code);
     const engine = this.#loader ?? this.#redis.engine;
-    const program = this.#loader ? compileLibrary(engine, code) : this.#compile(code);
+    // Compile for the calls now, while the peers expect a long turn.
+    const forCalls = this.#compile(code);
+    const program = this.#loader ? compileLibrary(engine, code) : forCalls;
     const limits = owner.rules.scriptLimits;
     try {
       const functions = this.#register(engine, program, 0, limits);
