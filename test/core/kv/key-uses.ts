@@ -17,8 +17,6 @@ import { dated, run, show } from './transcript.ts';
 const databaseCommands = /^(keys|scan|randomkey|dbsize|flushall|flushdb|swapdb)$/;
 /** Redis counts these as reads, although they update a consumer group or a cached count. */
 const readsThatChange = /^(xreadgroup|pfcount)$/;
-/** Redis counts these as writes, although they return the entries that they claim. */
-const writesThatShow = /^(xclaim|xautoclaim)$/;
 
 export const keyedNames = [...allCommands()]
   .filter((spec) => !spec.internalTo && !spec.runsScript && !databaseCommands.test(spec.name))
@@ -117,7 +115,7 @@ function observe(machine: StateMachine, words: Words) {
     );
   const keys = [...new Set([...before.keys(), ...after.keys()])];
   const written = readsThatChange.test(name) ? [] : keys.filter(isChanged);
-  const read = writesThatShow.test(name) ? [] : keys.filter(isShown);
+  const read = keys.filter(isShown);
   const uses: KeyUse[] = [
     ...[...lookedUp].map((key) => ({ key, needs: 'either' as const })),
     ...read.map((key) => ({ key, needs: 'read' as const })),

@@ -11,6 +11,7 @@ import {
   hasRightArity,
   keysOf,
 } from '../../../src/core/kv/index.ts';
+import { latestRuleSet } from '../../../src/core/kv/rule-sets.ts';
 import { newMachine } from '../../helpers/machines.ts';
 import { readTable } from './call-tables.ts';
 import { assertRecorded } from './recordings.ts';
@@ -89,14 +90,15 @@ test("scripts can call GETRANGE in version 2 of the cluster's command set, but n
 
 test("each command's arity, ACL categories, keys and kinds of access to them are those of Redis", () => {
   const table = 'kv/every-command.txt';
+  // Redis lets a user who may only write call XCLAIM. write-only-users.slow.test.ts covers that difference.
+  const asInRedis = { ...latestRuleSet, hidesDataFromWriters: false };
   const lines = readTable(table).flatMap(({ calls }) => calls);
   const answers = lines.map(({ text, words: [name = '', ...args] }) => {
     const spec = findCommand(name) ?? assert.fail(name);
-    const arity = spec.arityBefore72 ?? spec.arity;
     // Redis has categories only for the subcommands of a command such as XINFO.
     const categories = spec.isContainer ? [] : [...categoriesOf(spec)].map((one) => `@${one}`);
-    const keys = keysOf(spec, args).flatMap(({ key, flags }) => [key, flags]);
-    return { call: text, answer: [arity, ...categories.sort(), ...keys].join(' ') };
+    const keys = keysOf(spec, args, asInRedis).flatMap(({ key, flags }) => [key, flags]);
+    return { call: text, answer: [spec.arity, ...categories.sort(), ...keys].join(' ') };
   });
   assertRecorded(table, answers, 'redis/boundaries');
 });

@@ -91,7 +91,7 @@ for (const at of [0, 1] as const)
       await shows(`xinfo stream new${byS} full`, `,c,${nowS}000,.*seen-time,${nowS}000,`);
       await shows(
         `eval return(redis.call('xinfo','stream','new${byS}','full')) 0`,
-        'seen-time,\\d{1,6},',
+        `seen-time,${nowS}000,`,
       );
       // The IDs within one stream never decrease, even when the clock goes back.
       await shows('xadd kept * f v', '^1700003600000-');
