@@ -1,7 +1,7 @@
 /** A redis-server whose clock moves only when the test says so. libfaketime reads the time from a file. */
 
 import { execFile } from 'node:child_process';
-import { renameSync, writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { type CleanupScope, temporaryFolder } from '../../helpers/resources.ts';
@@ -44,6 +44,7 @@ async function preloadedLibrary(): Promise<string> {
 
 function writeDate(file: string, dateMs: number): void {
   // libfaketime reads the fraction as a double. The middle of the millisecond cannot round into the one before.
-  writeFileSync(`${file}.new`, new Date(dateMs).toISOString().replace('T', ' ').replace('Z', '5'));
-  renameSync(`${file}.new`, file);
+  const text = new Date(dateMs).toISOString().replace('T', ' ').replace('Z', '5');
+  // Redis may read the file at any moment, so it is overwritten without being emptied first.
+  writeFileSync(file, text, { flag: existsSync(file) ? 'r+' : 'w' });
 }
