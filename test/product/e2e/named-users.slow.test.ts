@@ -38,10 +38,10 @@ async function createUsers(t: TestContext, port: number): Promise<void> {
   await client.call('acl', 'setuser', 'default', 'off');
 }
 
-async function startFirstNode(t: TestContext) {
+async function startFirstNode(t: TestContext, ...flags: string[]) {
   const files = passwordFiles(t);
   const nodes = await LetoNodes.create(t, {
-    flags: ['-password-file', files.shared],
+    flags: ['-password-file', files.shared, ...flags],
     client: admin,
   });
   const first = nodes.run(1, '-http', `:${nodes.httpPort(1)}`);
@@ -69,6 +69,15 @@ test('the manual lists the rules that the tools need', () => {
   );
   const added = [beyond(tools.export.rules, backup.rules), beyond(control.rules, watch.rules)];
   for (const rules of [...listed, ...added]) assert.ok(page.includes(`\`${rules}\``), rules);
+});
+
+test('in mode moved, a follower lets a node join and gives a backup', async (t) => {
+  const { nodes, as, folder } = await startFirstNode(t, '-follower', 'moved');
+  await nodes.join(2, 1, ...as('join'));
+  await nodes.join(3, 2, ...as('join'));
+  const flags = ['-backup', join(folder, 'copy'), '-join', `:${nodes.respPort(2)}`];
+  const backup = new LetoProcess(t, [...flags, ...as('letoBackup')]);
+  assert.equal(await backup.ended(), 0, backup.log);
 });
 
 test('a node joins as its -user, and rejoins through a follower after losing its disk', async (t) => {
