@@ -23,6 +23,8 @@ const incomparable: readonly RegExp[] = [
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the characters in question
   /\b(x[a-z]+|object|script|function) .*([\0-\x1f]|x{500})/is,
   /pcall.* swapdb/is,
+  // A mistake can turn the number of a script's rounds into one that Redis would never finish.
+  /return reply (?!1 1 )/,
   // Offsets and times beyond a node's limits, and indexes that overflow in Redis.
   /\b([gs]etbit|setrange|bitfield(_ro)?|lset) .*\d{9}/is,
   /\b(p?expire(at)?|p?setex|[ep]x(at)?) .*\d{16}/is,
