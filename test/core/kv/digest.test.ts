@@ -77,10 +77,10 @@ test('the digest of a store with 80,000 keys changes when its values are overwri
     for (let number = 0; number < 80_000; number += 1) machine.store.set(`k${number}`, value);
   };
   setAll('a');
-  const digest = machine.digest();
+  const { digest } = machine.store;
   setAll('b');
-  assert.notEqual(machine.digest(), digest);
+  assert.notEqual(machine.store.digest, digest);
   setAll('a');
-  assert.equal(machine.digest(), digest);
-  assert.equal(restore(slicesOf(machine.beginSnapshot(), 2 ** 20)).digest(), digest);
+  assert.equal(machine.store.digest, digest);
+  assert.equal(restore(slicesOf(machine.beginSnapshot(), 2 ** 20)).digest(), machine.digest());
 });

@@ -110,7 +110,7 @@ const others = fc.constantFrom<Words>(
  */
 const scenario = fc.constantFrom(...groups).chain((calls) => {
   const drawn = fc.oneof(
-    fc.oneof(...calls).map(({ words }): Words => words),
+    fc.oneof(...calls),
     step.map(({ words }) => words),
   );
   const isKnown = ([name = '']: Words) => findCommand(name) !== undefined;
