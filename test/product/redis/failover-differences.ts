@@ -24,6 +24,11 @@ export const keptDifferences: Readonly<Record<string, (difference: Difference) =
     redis['reply 1'] === '-UNBLOCKED' &&
     (raft['reply 1'] === '-READONLY' || scene.blocked?.in[0] === 'xread') &&
     (part.startsWith('reply') || part === 'earlier subscriber'),
+  'An error for WAIT in a script': ({ scene, part, redis }) =>
+    isCallOf(/^wait /, scene) &&
+    /script|function/.test(scene.form) &&
+    part.startsWith('reply') &&
+    /-ERR/.test(redis[part] ?? ''),
   '`NOSCRIPT` after a failover': ({ part, redis }) =>
     part === 'surviving scripts' && redis[part] === '*1[":0"]',
   // The scenes with this call may run at the same time, and then flush each other's scripts.
