@@ -67,6 +67,13 @@ test('only the script of a kept connection can catch READONLY, and it changes no
   await (await leader.connect(t)).check(['get a', null]);
 });
 
+test('a script on a kept connection cannot call WAIT, as on a Redis replica', async (t) => {
+  const { leader, follower, keep } = await start(t);
+  const call = "eval return(redis.pcall('wait',0,0)) 0";
+  await (await keep(follower)).check([call, /^-ERR WAIT cannot be used with replica/]);
+  await (await keep(leader)).check([call, 0]);
+});
+
 test('SCRIPT on a kept connection fills and empties the cache that all nodes share', async (t) => {
   const { leader, follower, keep } = await start(t);
   const [kept, atLeader] = [await keep(follower), await leader.connect(t)];

@@ -137,7 +137,9 @@ function ping([text, ...others]: Args): Reply {
 }
 
 /** WAIT in a script never waits, as in Redis. It counts no followers, because only the leader knows how far they are. */
-function wait([count = '', timeout = '']: Args): Reply {
+function wait([count = '', timeout = '']: Args, { store }: PlainScope): Reply {
+  // Only a node that acts as a replica replaces the refusals of its scripts.
+  if (store.scripts.refusal) return errorReply('ERR WAIT cannot be used with replica instances.');
   if (parseInt64(count) === null) return notAnIntegerReply;
   const timeoutMs = parseInt64(timeout);
   if (timeoutMs === null) return errorReply('ERR timeout is not an integer or out of range');
