@@ -14,7 +14,7 @@ const pipelineCallsMax = 100;
 /** A turn is measured in the server's CPU time, so that a busy machine does not shorten the warm-up. */
 const turnCpuUs = 30_000;
 /** A turn also ends after a call for every this many microseconds, so that the client does not spend long on a fast server. */
-const callUsMin = 15;
+const callUsMin = 25;
 const warmUpTurns = 2;
 const sharedWarmUpTurns = 25;
 const replyTimeoutMs = 60_000;
@@ -70,7 +70,7 @@ class Timer {
       i,
       serial: this.#serial + i,
     }));
-    return calls.flatMap((call) => commandsOf(text, call));
+    return commandsOf(text, calls);
   }
 
   async #send(commands: readonly (readonly string[])[]): Promise<readonly RespReply[]> {

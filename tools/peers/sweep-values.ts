@@ -11,6 +11,8 @@ export interface Call {
   readonly serial: number;
 }
 
+type Picked = Call & { readonly r: number };
+
 const bytesPerElement = 10;
 /** A prime, so that the calls of a pipeline pick different elements, scattered over the value. */
 const stride = 7919;
@@ -44,7 +46,7 @@ redis.register_function('write', function(KEYS, ARGV) ${writer} end)
 redis.register_function{function_name='read', flags={'no-writes'}, callback=function(KEYS, ARGV) ${reader} end}`;
 
 /** `r` is the index of the element that the call picks. In `{member+10}`, it is 10 higher, as is `n` in `{n+10}`. */
-const placeholders: Record<string, (call: Call & { r: number }, plus: number) => unknown> = {
+const placeholders: Record<string, (call: Picked, plus: number) => unknown> = {
   i: ({ i }) => i,
   key: ({ r }) => `keys:${r + 1}`,
   n: ({ n }, plus) => n + plus,
@@ -70,6 +72,7 @@ const placeholders: Record<string, (call: Call & { r: number }, plus: number) =>
 
 /** Splits a command that adds more elements than a node takes in one request. */
 function inParts(command: Words): Words[] {
+  if (command.length <= partWordsMax) return [command];
   const head = command.slice(0, command[0] === 'MSET' ? 1 : 2);
   const parts = [command.slice(0, head.length + partWordsMax)];
   for (let at = head.length + partWordsMax; at < command.length; at += partWordsMax)
@@ -77,18 +80,29 @@ function inParts(command: Words): Words[] {
   return parts;
 }
 
-/** Turns the text of a row into commands. A placeholder that is a whole word may stand for several words. */
-export function commandsOf(text: string, call: Call): Words[] {
-  const picked = { ...call, r: (call.serial * stride) % call.n };
-  const fill = (word: string): string | Words => {
-    const [, before, name = '', plus = '0', after] =
-      /^(.*)\{(\w+)(?:\+(\d+))?\}(.*)$/.exec(word) ?? [];
-    if (before === undefined) return word;
-    const value = placeholders[name]?.(picked, Number(plus));
-    if (value === undefined) throw new Error(`${word} has an unknown placeholder`);
+/** Parses a word of a row into a function that fills it in. A placeholder may stand for several words. */
+function fillerOf(word: string): (call: Picked) => string | Words {
+  const [, before, name = '', plus = '0', after] =
+    /^(.*)\{(\w+)(?:\+(\d+))?\}(.*)$/.exec(word) ?? [];
+  if (before === undefined) return () => word;
+  const placeholder = placeholders[name];
+  if (!placeholder) throw new Error(`${word} has an unknown placeholder`);
+  return (call) => {
+    const value = placeholder(call, Number(plus));
     return Array.isArray(value) ? value : `${before}${value}${after}`;
   };
-  return text.split('; ').flatMap((command) => inParts(command.split(' ').flatMap(fill)));
+}
+
+/** Turns the text of a row into the commands of some calls. */
+export function commandsOf(text: string, calls: readonly Call[]): Words[] {
+  const templates = text.split('; ').map((command) => command.split(' ').map(fillerOf));
+  const commands: Words[] = [];
+  for (const { n, i, serial } of calls)
+    for (const fillers of templates) {
+      const picked = { n, i, serial, r: (serial * stride) % n };
+      commands.push(...inParts(([] as string[]).concat(...fillers.map((fill) => fill(picked)))));
+    }
+  return commands;
 }
 
 /** A key whose name ends in 2 shares half of its elements with its namesake. A tiny one shares two of three. */
