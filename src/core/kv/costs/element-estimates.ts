@@ -141,6 +141,8 @@ function ranged(kind: RangeKind): Estimate {
     const [, first, last] = args;
     if (!(set instanceof SortedSet)) return 0;
     const limit = Number(afterWord(args, 'limit', 2) ?? -1);
+    // Finding the range's ends would take longer than reading a few members.
+    if (rules.chargesReachedElements && limit >= 0 && limit <= probedElementsMax) return limit;
     const lengths = [rangeOf(kind, rules, first, last), rangeOf(kind, rules, last, first)].map(
       (range) => {
         const { from, to } = range(set);
