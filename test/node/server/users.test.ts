@@ -18,8 +18,11 @@ const noKey = '-NOPERM No permissions to access a key';
 const scriptNoKey = '-ERR ACL failure in script: No permissions to access a key';
 
 /** Three nodes that forward writes, with a user who may use the keys that begin with k. */
-async function clusterWithAnn(t: TestContext, ruleSet = allRuleSets.length) {
-  const { nodes } = await startElected(t, { ruleSet, settings: { follower: 'proxy' } });
+async function clusterWithAnn(t: TestContext) {
+  const { nodes } = await startElected(t, {
+    ruleSet: allRuleSets.length,
+    settings: { follower: 'proxy' },
+  });
   const [leader, follower] = nodes;
   const admin = await follower.connect(t);
   assert.equal(await admin.ask('acl setuser ann on >sesame ~k* &news* +@all'), '+OK');
@@ -336,11 +339,6 @@ test('a blocked client is disconnected when its user is deleted', async (t) => {
   await node.until(() => node.service.waitingClients.size === 1);
   await admin.ask('acl deluser ann');
   assert.equal(await ann.closed(), '');
-});
-
-test('the rule configpass asks for an upgrade while the other members may not know it', async (t) => {
-  const { admin } = await clusterWithAnn(t, 1);
-  await admin.check(['acl setuser default CONFIGPASS', /^-ERR .* needs rule set 5; upgrade/]);
 });
 
 test('CLIENT LIST and CLIENT KILL take neither a node nor a client whose login failed for a user', async (t) => {

@@ -19,7 +19,6 @@ import {
   categories,
   categoriesOf,
   commandRuleProblem,
-  configuredPasswordRule,
   countWords,
   defaultUserName,
   denialOf,
@@ -54,9 +53,6 @@ const badBits = errorReply(
 const badName = errorReply("ERR Usernames can't contain spaces or null characters");
 const tooManyRules = errorReply(`ERR the rules may have at most ${ruleWordsMax} words`);
 const defaultStays = errorReply("ERR The 'default' user cannot be removed");
-const ruleNeedsUpgrade = errorReply(
-  `ERR the rule '${configuredPasswordRule}' needs rule set 5; upgrade and start all members, and try again`,
-);
 const noFile = errorReply(
   'ERR there is no ACL file to load: users are kept in the log of the cluster; change them with ACL SETUSER',
 );
@@ -68,12 +64,6 @@ class UserChange extends PendingCommand {
   constructor({ node, connection, session }: CommandContext, command: Command) {
     super(command, connection, session);
     this.#access = node.access;
-  }
-
-  override resolve(reply: Reply): void {
-    const isUnknownRule =
-      reply.type === 'error' && reply.text.toLowerCase().includes(`'${configuredPasswordRule}'`);
-    super.resolve(isUnknownRule ? ruleNeedsUpgrade : reply);
   }
 
   override settle(reply: Reply): void {
@@ -129,7 +119,7 @@ function setUser(
   const problemAt = problems.findIndex(Boolean);
   // The error names the first bad rule, whichever check finds it.
   const rules = joined.slice(0, problemAt < 0 ? undefined : problemAt).map(hashed);
-  // The entry may switch the cluster to the latest rule set. Under an older one, applying it may still refuse it.
+  // The entry may switch the cluster to the latest rule set.
   const latest = replica.machine.ruleSets.at(-1);
   const refusal = refusalIn(() =>
     access.known.users.preview(name, rules, passwordRules(settings), latest),
