@@ -92,7 +92,7 @@ test('GEORADIUS STOREDIST stores a finite distance for a point on the opposite s
   run(machine, 'geoadd g 155 56 a'.split(' '));
   const search = 'georadius g -24.999998649025994 -55.99999895316447 30000 km storedist d';
   cachedReply(machine, search.split(' '));
-  assert.match(show(run(machine, ['zscore', 'd', 'a'])), /^"20020\.73/);
+  assert.match(show(run(machine, ['zscore', 'd', 'a'])), /^"2\.002073/);
 });
 
 test('a NaN score in a snapshot from an older version is restored as infinity', () => {

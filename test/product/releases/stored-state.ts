@@ -5,6 +5,7 @@
 
 import { createHash } from 'node:crypto';
 import { Redis } from 'ioredis';
+import { formatAllDigits } from '../../../src/core/kv/numbers/doubles.ts';
 
 /** The words of a command, as byte strings. */
 export type Words = readonly string[];
@@ -138,13 +139,25 @@ async function readKey(ask: Ask, key: string): Promise<Key> {
   return [type, leftMs < 0 ? null : Math.round(leftMs / hourMs), value];
 }
 
+/** What builds up to 0.7.0 call the encoding of a small list or set. */
+const namesOfSmall: Record<string, string> = { list: 'quicklist', set: 'hashtable' };
+
+/** Builds up to 0.7.0 write scores with 17 digits. */
+function inAllDigits(score: string): string {
+  return score.endsWith('inf') ? score : formatAllDigits(Number(score));
+}
+
 async function readValue(ask: Ask, key: string, type: string): Promise<unknown> {
   if (type === 'string') return ask('get', key);
   if (type === 'stream') return readStream(ask, key);
-  const encoding = await ask('object', 'encoding', key);
+  const named = await ask('object', 'encoding', key);
+  const encoding = named === 'listpack' ? (namesOfSmall[type] ?? named) : named;
   if (type === 'list') return [encoding, await ask('lrange', key, '0', '-1')];
   if (type === 'set') return [encoding, ((await ask('smembers', key)) as string[]).sort()];
-  if (type === 'zset') return [encoding, await ask('zrange', key, '0', '-1', 'withscores')];
+  if (type === 'zset') {
+    const pairs = pairsOf(await ask('zrange', key, '0', '-1', 'withscores'));
+    return [encoding, pairs.flatMap(([member, score]) => [member, inAllDigits(`${score}`)])];
+  }
   if (type === 'hash') return [encoding, pairsOf(await ask('hgetall', key)).sort()];
   throw new Error(`no way to read a value of type ${type}`);
 }
