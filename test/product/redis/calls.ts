@@ -67,3 +67,10 @@ export function call(name: string, ...parts: readonly Part[]): fc.Arbitrary<Call
     .tuple(...(parts as readonly fc.Arbitrary<string | readonly string[]>[]))
     .map((drawn) => [name, ...drawn.flat()]);
 }
+
+/** The arguments of a scan that returns everything in one call, because each server has cursors of its own. */
+export const wholeScan = [
+  word('0'),
+  fc.tuple(word('count'), fc.constantFrom('1000', '', 'x')),
+  maybe(word('match'), fc.constantFrom('*', 'a*', '?', '*1', '[^a]*')),
+] as const;

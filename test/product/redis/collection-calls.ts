@@ -1,7 +1,18 @@
 /** Generates hash, list, set and sorted set commands for the differential test. */
 
 import { fc } from '../../helpers/fast-check.ts';
-import { call, float, integer, key, maybe, member, smallIndex, some, word } from './calls.ts';
+import {
+  call,
+  float,
+  integer,
+  key,
+  maybe,
+  member,
+  smallIndex,
+  some,
+  wholeScan,
+  word,
+} from './calls.ts';
 
 const pairs = fc.array(fc.tuple(member, member), { minLength: 1, maxLength: 3 });
 const scored = fc.array(fc.tuple(float, member), { minLength: 1, maxLength: 3 });
@@ -12,15 +23,6 @@ const flat = (drawn: fc.Arbitrary<[string, string][]>) => drawn.map((each) => ea
  */
 const all = fc.constantFrom('1000', '0', '', 'x');
 
-/** The arguments of a scan that returns everything in one call, because each server has cursors of its own. */
-export const wholeScan = [
-  word('0'),
-  fc.tuple(
-    word('count'),
-    all.filter((count) => count !== '0'),
-  ),
-  maybe(word('match'), fc.constantFrom('*', 'a*', '?', '*1', '[^a]*')),
-] as const;
 const timeout = fc.constantFrom('0', '0.1', '-1', 'x', '1e16');
 
 export const hashCalls = [
@@ -36,6 +38,7 @@ export const hashCalls = [
   call('hvals', key.hash),
   call('hdel', key.hash, some(member)),
   call('hscan', key.hash, ...wholeScan),
+  call('object', word('encoding'), key.hash),
   call('hlen', key.hash),
   call('hexists', key.hash, member),
   call('hstrlen', key.hash, member),

@@ -6,7 +6,7 @@ import { itemsOf, type ReplyTree, replyText } from './reply-text.ts';
 const unordered = /^(h(keys|vals)|s(members|inter|union|diff|pop)|keys|.rand(field|member))$/;
 
 /** Returns how many items of a command's reply belong together, such as a field and its value. 0 if the order matters. */
-export function unorderedIn(call: Call): number {
+function unorderedIn(call: Call): number {
   const [name = '', ...args] = call.map((word) => word.toLowerCase());
   if (name === 'hgetall' || name === 'hscan' || name === 'zscan') return 2;
   if (unordered.test(name) || name.endsWith('scan')) return 1;
@@ -17,8 +17,19 @@ export function unorderedIn(call: Call): number {
   return name.startsWith('sort') && isLoose ? 1 : 0;
 }
 
+/** Among places at the same distance, COUNT may keep any. The tables of boundaries check that it keeps the nearest. */
+function countsPlaces(call: Call): boolean {
+  return /^geo.* count /is.test(call.join(' '));
+}
+
+/** Returns whether Redis leaves a part of the command's reply open. */
+export function isLoose(call: Call): boolean {
+  return unorderedIn(call) > 0 || countsPlaces(call);
+}
+
 export function comparable(call: Call, reply: ReplyTree): string {
   const [name = ''] = call;
+  if (countsPlaces(call) && 'header' in reply) return reply.header;
   const [cursor, found] = itemsOf(reply);
   if (name.endsWith('scan') && cursor && found)
     return `${replyText(cursor)} ${replyText(found, unorderedIn(call))}`;

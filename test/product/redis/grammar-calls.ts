@@ -8,6 +8,7 @@ import { CommandGenerator, firstCommands } from '../../core/fuzz/command-generat
 import { wordKinds } from '../../core/fuzz/command-words.ts';
 import { fc } from '../../helpers/fast-check.ts';
 import type { Call } from './calls.ts';
+import { isLoose } from './comparable.ts';
 
 const names = [...formsByName.keys()].filter((name) => findCommand(name)?.since !== undefined);
 
@@ -25,6 +26,10 @@ const incomparable: readonly RegExp[] = [
   /pcall.* swapdb/is,
   // A mistake can turn the number of a script's rounds into one that Redis would never finish.
   /return reply (?!1 1 )/,
+  // The order of equal weights or distances is open, and here it would be stored or cut.
+  /sort(?=.* by )(?=.* alpha)(?=.* (store|limit) )|geo(?=.*store).* count /is,
+  // INCRBYFLOAT would store thousands of digits, which exceed the limit of LCS.
+  /incrbyfloat .*1e4900/is,
   // Offsets and times beyond a node's limits, and indexes that overflow in Redis.
   /\b([gs]etbit|setrange|bitfield(_ro)?|lset) .*\d{9}/is,
   /\b(p?expire(at)?|p?setex|[ep]x(at)?) .*\d{16}/is,
@@ -39,6 +44,8 @@ const incomparableScripts = [...usual, ...awkward]
 
 function isComparable(call: Call): boolean {
   const text = call.join(' ');
+  // A reply is put in order by the name of its command, which a script hides.
+  if (text.includes('return reply') && isLoose(call.slice(4))) return false;
   if (call.some((word) => incomparableScripts.includes(word.trim()))) return false;
   return !incomparable.some((pattern) => pattern.test(text));
 }

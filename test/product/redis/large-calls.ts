@@ -1,8 +1,7 @@
 /** Generates commands on values so large that Redis or the state machine stores them in another form. */
 
 import { fc } from '../../helpers/fast-check.ts';
-import { call, float, key, maybe, member, some, word } from './calls.ts';
-import { wholeScan } from './collection-calls.ts';
+import { call, float, key, maybe, member, some, wholeScan, word } from './calls.ts';
 
 /** Numbers around the sizes at which a form changes, and between them. */
 const count = fc.oneof(fc.constantFrom(127, 128, 129), fc.integer({ min: 1, max: 200 }));

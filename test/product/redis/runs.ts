@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { findCommand, mayWait } from '../../../src/core/kv/index.ts';
 import { fc } from '../../helpers/fast-check.ts';
 import type { Call } from './calls.ts';
-import { comparable, unorderedIn } from './comparable.ts';
+import { comparable, isLoose } from './comparable.ts';
 import { itemsOf, type ReplyTree, replyText } from './reply-text.ts';
 
 /** A command to send, and how to print its reply for the comparison. */
@@ -82,7 +82,7 @@ function routed(call: Call, wanted: Route, isQueued: boolean): Line[] {
   // Scripts may not call these. SWAPDB is forbidden only on a node.
   const [name = ''] = call;
   if (name === 'swapdb' || findCommand(name)?.group === 'scripting') return [lineOf(call)];
-  const showsOrder = (wanted === 'types' || wanted === 'resp3') && unorderedIn(call) > 0;
+  const showsOrder = (wanted === 'types' || wanted === 'resp3') && isLoose(call);
   const staysOut = isQueued ? name === 'select' : mayBlock(call);
   const route = showsOrder || (wanted === 'alone' && staysOut) ? 'pcall' : wanted;
   const line = lineOf([...routes[route], ...call], call);
@@ -187,6 +187,6 @@ export async function compareRuns<Run>(
   const firstSeed = (fc.readConfigureGlobal().seed ?? 1) * batchesMax;
   for (let seed = firstSeed; left > 0; seed += 1) {
     const numRuns = Math.min(batchRunsMax, Math.ceil(left / usualCallsPerRun));
-    await fc.assert(property, { seed, numRuns, unbiased: true });
+    await fc.assert(property, { seed, numRuns });
   }
 }

@@ -1,8 +1,7 @@
 /** Generates string and generic key commands for the differential test. */
 
 import { fc } from '../../helpers/fast-check.ts';
-import { call, float, integer, key, maybe, member, some, word } from './calls.ts';
-import { wholeScan } from './collection-calls.ts';
+import { call, float, integer, key, maybe, member, some, wholeScan, word } from './calls.ts';
 
 const text = fc.oneof(member, integer, float, fc.constantFrom('hello world', 'x'.repeat(50)));
 const lifetime = fc.constantFrom('100', '5000', '0', '-1', 'x', '9223372036854775807');
@@ -105,12 +104,8 @@ export const keyCalls = [
   call('dbsize'),
   call('keys', fc.constantFrom('*', '*1', 'h?sh[1-2]', '\\*', 'l*t*')),
   call('scan', ...wholeScan, maybe(word('type'), word('set', 'list', 'string', 'other'))),
-  // REFCOUNT is omitted, because it depends on whether Redis created the value with COPY.
-  call(
-    'object',
-    word('encoding', 'nothing'),
-    fc.constantFrom('hash1', 'set1', 'list1', 'zset1', 'none'),
-  ),
+  // Redis's encodings and reference counts depend on earlier commands, such as SORT and COPY.
+  call('object', word('encoding', 'nothing'), word('none')),
   call(
     'sort',
     any,

@@ -53,7 +53,7 @@ const stream = keyOf('stream');
 const group = fc.constant('g1');
 const consumer = fc.constantFrom('alice', 'bob');
 const id = fc.nat(4).map((at) => `${at}-1`);
-const idle = timeOf(fc.constantFrom(0, 7, 107, 500, 2000));
+const idle = timeOf(fc.constantFrom(0, 7, 107, 500, 2000, 3_600_000));
 
 export const idleCalls = [
   call('xadd', stream, id, member, member),
@@ -81,7 +81,7 @@ export const idleCalls = [
   call(
     'xclaim',
     ...[stream, group, consumer, idle, some(id)],
-    fc.oneof(maybe(word('idle'), idle), maybe(word('time'), pdate)),
+    fc.oneof(maybe(word('idle'), idle), maybe(word('time'), fc.oneof(pdate, word('5')))),
     fc.subarray(['justid', 'force']),
   ),
   call('xautoclaim', stream, group, consumer, idle, word('0'), maybe(word('justid'))),

@@ -66,7 +66,7 @@ export async function commandsOfLogs(): Promise<Map<string, readonly Words[]>> {
   for (const [name, calls] of Object.entries({ ...strings, ...collections, ...others })) {
     const draw = async (count: number) => {
       const options = { numRuns: count * calls.length, seed: count };
-      return (await fc.sample(fc.oneof(...calls), options)).map(({ words }) => words);
+      return fc.sample(fc.oneof(...calls), options);
     };
     logs.set(name, await draw(callsPerCommand));
     logs.set(`${name} on large keys`, [...largeKeys, ...(await draw(callsPerCommand / 4))]);

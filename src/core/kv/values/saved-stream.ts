@@ -100,6 +100,12 @@ class PartFields {
     return Number(this.integer());
   }
 
+  /** Reads a time on the cluster's clock. XCLAIM can set one before the cluster's start, which is negative. */
+  time(): number {
+    const digits = this.text();
+    return this.#known(/^(0|-?[1-9][0-9]{0,19})$/.test(digits) ? Number(digits) : null) ?? 0;
+  }
+
   /** Reads an integer, or an empty field as null. */
   optionalInteger(): bigint | null {
     if (this.fields[this.#at] !== '') return this.integer();
@@ -175,7 +181,7 @@ function loadPending(group: ConsumerGroup, fields: PartFields): boolean {
   while (fields.left > 0 && fields.isValid) {
     const [id, consumer] = [fields.id(), fields.text()];
     if (!group.consumer(consumer) || group.find(id)) return false;
-    const [deliveredMs, deliveries] = [fields.number(), fields.number()];
+    const [deliveredMs, deliveries] = [fields.time(), fields.number()];
     group.deliver({ id, consumer, deliveredMs, deliveries });
   }
   return true;

@@ -88,7 +88,9 @@ function readClaim({ owner }: Store, [, , consumer = '', idle, ...words]: Args, 
   const refuse = (word: ByteString) => refuseCommand(`ERR Unrecognized XCLAIM option '${word}'`);
   const { retrycount = -1, ...given } = readOptions(words.slice(idCount), readers, refuse);
   const deliveries = retrycount < 0 ? null : Math.min(retrycount, deliveriesMax);
-  if (deliveredMs < 0 || deliveredMs > nowMs) deliveredMs = nowMs;
+  // Redis ignores a time before 1970. A time before the cluster's start is valid, and is negative on its clock.
+  const earliestMs = rules.repliesAs72 ? -(owner.dateAheadMs ?? 0) : 0;
+  if (deliveredMs < earliestMs || deliveredMs > nowMs) deliveredMs = nowMs;
   const ids = words.slice(0, idCount).map((word) => readId(word, rules));
   const claim = { consumer, idleMsMin, deliveredMs, deliveries, returnsIds: given.justid ?? false };
   return { ids, claim, isForced: given.force ?? false, lastId: given.lastid ?? 0n };
@@ -187,7 +189,7 @@ export const streamClaimCommands: readonly CommandSpec[] = [
       delivers: true,
       inScripts: ['quick', 'searching'],
     },
-    needsDate: (args) => args.some((arg) => /^time$/i.test(arg)),
+    needsDate: (args) => args.some((arg) => /^(time|idle)$/i.test(arg)),
     run: runXclaim,
   },
   {
