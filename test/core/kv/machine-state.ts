@@ -28,7 +28,7 @@ export function stateOf(machine: StateMachine) {
     users: [keyspace.users.births, keyspace.users.secret, keyspace.users.all()],
     size: keyspace.size,
     sessions: [...sessions.values()],
-    forgotten: { ...sessions.forgotten },
+    forgotten: structuredClone(sessions.forgotten),
     databases: new Map(keyspace.filled().map((store) => [store.number, keysOf(store)])),
   };
 }
