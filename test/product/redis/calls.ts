@@ -32,8 +32,8 @@ export const integer = fc.oneof(
   { weight: 8, arbitrary: fc.integer({ min: -6, max: 6 }).map(String) },
   { weight: 1, arbitrary: fc.constantFrom('', 'x', '1.5', '9223372036854775807', '+1', ' 1') },
 );
-/** An index for LSET, without the huge one that overflows in Redis 7.2. */
-export const smallIndex = integer.filter((digits) => digits.length < 10);
+/** Lacks the huge number, which overflows in Redis 7.2 as an index of LSET or as a count of a stream's entries. */
+export const smallInteger = integer.filter((digits) => digits.length < 10);
 export const float = fc.oneof(
   { weight: 4, arbitrary: fc.integer({ min: -4, max: 4 }).map(String) },
   { weight: 4, arbitrary: fc.constantFrom('0.1', '1.5', '-2.25', '3e2', '1e20', '.5', '1e-5') },

@@ -30,8 +30,9 @@ const incomparable: readonly RegExp[] = [
   /sort(?=.* by )(?=.* alpha)(?=.* (store|limit) )|geo(?=.*store).* count /is,
   // INCRBYFLOAT would store thousands of digits, which exceed the limit of LCS.
   /incrbyfloat .*1e4900/is,
-  // Offsets and times beyond a node's limits, and indexes that overflow in Redis.
+  // Offsets and times beyond a node's limits, and indexes and counts that overflow in Redis.
   /\b([gs]etbit|setrange|bitfield(_ro)?|lset) .*\d{9}/is,
+  /entries(added|read) \d{19}/i,
   /\b(p?expire(at)?|p?setex|[ep]x(at)?) .*\d{16}/is,
   /\bb[lrz]\w+ .*1e-?4\d\d/is,
 ];

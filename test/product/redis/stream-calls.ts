@@ -1,7 +1,7 @@
 /** Generates stream commands for the differential test. Those whose replies contain a time are in time-calls.ts. */
 
 import { fc } from '../../helpers/fast-check.ts';
-import { call, integer, keyOf, maybe, member, some, word } from './calls.ts';
+import { call, integer, keyOf, maybe, member, smallInteger, some, word } from './calls.ts';
 
 const key = keyOf('stream');
 const id = fc.oneof(
@@ -44,7 +44,13 @@ export const streamCalls = [
   call('xrevrange', key, start, start, count),
   call('xdel', key, some(id)),
   call('xtrim', key, trimming, maybe(word('limit'), integer)),
-  call('xsetid', key, id, maybe(word('entriesadded'), integer), maybe(word('maxdeletedid'), id)),
+  call(
+    'xsetid',
+    key,
+    id,
+    maybe(word('entriesadded'), smallInteger),
+    maybe(word('maxdeletedid'), id),
+  ),
   call('xread', count, word('streams'), key, id),
   call('xread', count, word('streams'), key, key, id, fc.oneof(id, fc.constantFrom('$', '>'))),
   call('xinfo', word('groups'), key),
@@ -73,7 +79,7 @@ export const streamGroupCalls = [
   ),
   call('xgroup', word('create'), key, group, fc.constant('0'), word('mkstream')),
   call('xgroup', word('create'), key, group, fc.constant('0'), word('mkstream')),
-  call('xgroup', word('setid'), key, group, id, maybe(word('entriesread'), integer)),
+  call('xgroup', word('setid'), key, group, id, maybe(word('entriesread'), smallInteger)),
   call('xgroup', word('destroy'), key, group),
   call('xgroup', word('createconsumer', 'delconsumer', 'other'), key, group, consumer),
   call('xreadgroup', ...read, key, fc.constant('>')),
