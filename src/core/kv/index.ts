@@ -39,7 +39,6 @@ export {
 } from './commands/users/permissions.ts';
 export {
   behalfCommands,
-  changesUsers,
   onBehalfOf,
   scriptOwnerOf,
 } from './commands/users/user-commands.ts';

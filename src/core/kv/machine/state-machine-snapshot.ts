@@ -92,7 +92,7 @@ export const snapshotFormatVersionWithOwners = 12;
  * - Each user has the flag `skipsSanitizing`.
  * - The function libraries are followed by the count of writes, and the hashes of the latest (recent-writes.ts).
  * - A stream has its nodes, and two times for each consumer (saved-stream.ts).
- * - The sessions are followed by `forgottenItems`.
+ * - A session's reply may hold booleans, big numbers and verbatim strings, and `forgottenItems` follow the sessions.
  */
 export const latestSnapshotFormatVersion = 13;
 
