@@ -111,7 +111,7 @@ spec:
       containers:
         - name: leto
           # Give each build a new tag, because a machine keeps the image that it has.
-          image: leto:0.7.0
+          image: leto:0.8.0
           imagePullPolicy: IfNotPresent
           command: [sh, /etc/leto/start.sh]
           env:

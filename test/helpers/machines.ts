@@ -4,6 +4,7 @@
  */
 
 import { allRuleSets, StateMachine } from '../../src/core/kv/index.ts';
+import { ForgottenSessions } from '../../src/core/kv/machine/forgotten-sessions.ts';
 import { Sessions } from '../../src/core/kv/machine/sessions.ts';
 import { findRuleSet, type RuleSet } from '../../src/core/kv/rule-sets.ts';
 import { Keyspace } from '../../src/core/kv/store/keyspace.ts';
@@ -15,6 +16,7 @@ interface MachineSetup {
   readonly ruleSet?: number | undefined;
   readonly keysInOneMapMax?: number | undefined;
   readonly sessionsMax?: number;
+  readonly forgottenSessionsMin?: number;
 }
 
 export function newMachine({
@@ -22,8 +24,10 @@ export function newMachine({
   ruleSet = ruleSets.length,
   keysInOneMapMax,
   sessionsMax,
+  forgottenSessionsMin,
 }: MachineSetup = {}): StateMachine {
   const keyspace = new Keyspace(keysInOneMapMax);
   keyspace.rules = findRuleSet(ruleSets, ruleSet);
-  return new StateMachine(keyspace, new Sessions(sessionsMax), undefined, ruleSets);
+  const sessions = new Sessions(sessionsMax, new ForgottenSessions(forgottenSessionsMin));
+  return new StateMachine(keyspace, sessions, undefined, ruleSets);
 }

@@ -39,7 +39,7 @@ function playOnBoth(machine: StateMachine, model: Model, commands: readonly Word
 }
 
 for (const ruleSet of [lastRuleSetOfWholeStrings, latestRuleSet.number]) {
-  test(`strings match a plain model despite snapshots and undone scripts, from rule set ${ruleSet} on`, () => {
+  test(`strings match a plain model despite snapshots and undone scripts, from rule set ${ruleSet} on`, async () => {
     const commands = fc.array(modelCommand, { maxLength: 15, size: 'max' });
     const property = fc.property(
       commands,
@@ -65,7 +65,7 @@ for (const ruleSet of [lastRuleSetOfWholeStrings, latestRuleSet.number]) {
         );
       },
     );
-    fc.assert(property, { numRuns: 100 });
+    await fc.assert(property, { numRuns: 100 });
   });
 }
 

@@ -7,9 +7,8 @@ import {
   encodeCommand,
   findCommand,
   forwardedSessionPrefix,
-  StateMachine,
+  type StateMachine,
 } from '../../../src/core/kv/index.ts';
-import { ForgottenSessions } from '../../../src/core/kv/machine/forgotten-sessions.ts';
 import {
   keptReplyBytesMax,
   Sessions,
@@ -183,7 +182,7 @@ test('under rule set 7, a retry in a forgotten session runs again', () => {
 });
 
 test("once sessions have vanished without a trace, an unknown one must begin at 1, unless it is a follower's", () => {
-  const first = new StateMachine(newMachine().keyspace, new Sessions(1, new ForgottenSessions(2)));
+  const first = newMachine({ sessionsMax: 1, forgottenSessionsMin: 2 });
   for (const id of 'abcdef') send(first, 'incr n', 5, id);
   assert.equal(first.sessions.forgotten.size, 3);
   for (const machine of [restore([saved(first)]), first]) {
@@ -195,10 +194,7 @@ test("once sessions have vanished without a trace, an unknown one must begin at 
 });
 
 test('a script that is postponed as too long leaves the sessions that its entry would expire', () => {
-  const machine = new StateMachine(
-    newMachine().keyspace,
-    new Sessions(3, new ForgottenSessions(2)),
-  );
+  const machine = newMachine({ sessionsMax: 3, forgottenSessionsMin: 2 });
   for (const id of 'abcdef') send(machine, 'incr n', 1, id);
   const before = saved(machine);
   const script = { spec: findCommand('eval') ?? assert.fail(), args: ['for i=1,1e5 do end', '0'] };

@@ -45,7 +45,8 @@ function ask(world: World, node: string, command: string, thenMs: number) {
 function withSnapshotForN3(): World {
   const world = worldLedByN1({ logTail: false });
   world.act({ type: 'kill', target: 'n3' });
-  for (let key = 0; key < 20; key += 1) ask(world, 'n1', `SETRANGE k${key} 99999 x`, 50);
+  for (let key = 0; key < 20; key += 1)
+    ask(world, 'n1', `EVAL "redis.call('set',KEYS[1],('x'):rep(1e5))" 1 k${key}`, 50);
   world.act({ type: 'snapshot', target: 'n1' });
   world.advance(500);
   return world;

@@ -120,7 +120,7 @@ test('replaying the actions saved during a lesson reproduces the cluster state i
   signal,
 }) => {
   const { world } = await runLessonAsClass(lessonOf(write, campaign), signal);
-  assert.equal(world.recipe.version, 7);
+  assert.equal(world.recipe.version, 8);
   assert.deepEqual(
     momentOf(replayWorld(JSON.parse(JSON.stringify(world.recipe)))),
     momentOf(world),

@@ -85,7 +85,7 @@ test('a restarted node restores a snapshot of several chunks, and applies the lo
   assert.deepEqual(before.notices, ['open atStart']);
   await before.lead();
   await before.client.check(
-    ['setrange a 399999 x', 400_000],
+    ["eval return(redis.call('append','a',('x'):rep(4e5))) 0", 400_000],
     ['snapshot', '+OK'],
     ['raft chunk 2 1', /,0$/],
     ['append a y', 400_001],

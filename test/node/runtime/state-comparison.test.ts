@@ -9,6 +9,8 @@ import { connection, threeReplicas } from '../../core/replica/replica-node.ts';
 
 function comparedCluster(peersRunSameVersion = true) {
   const cluster = threeReplicas({ peersRunSameVersion }, 1);
+  for (const peer of [n2, n3])
+    cluster.member(n1).replica.handle({ type: 'peerRuleSet', peer, ruleSetMax: 1 });
   const warnings: string[] = [];
   const comparisons = new Map(
     [n1, n2, n3].map((id) => {
@@ -101,7 +103,8 @@ test('nodes warn once and keep running when their data differs and no majority a
 
 test('a corrupted value causes no divergence error if it is overwritten before the nodes compare checksums', () => {
   const { write, compare, plant } = comparedCluster();
-  plant(n2, 'wrong');
+  // Planting counts as a write, and the count of writes is compared too.
+  for (const id of [n1, n2, n3]) plant(id, id === n2 ? 'wrong' : 'right');
   for (let count = 0; count < 3; count += 1) write('incr n', 700);
   write('set k again');
   assert.deepEqual(compare(), []);

@@ -12,9 +12,13 @@ async function setUp(t: TestContext, at: number) {
   const node = nodes[at] ?? assert.fail();
   const admin = await node.connect(t);
   const create = (name: string) => admin.ask(`acl setuser ${name} on >s ~* +@all`);
+  const announce = (ruleSetMax: number) => {
+    for (const { id: peer } of nodes.slice(1))
+      nodes[0].replica.handle({ type: 'peerRuleSet', peer, ruleSetMax });
+  };
+  announce(1);
   for (const name of ['blue', 'green']) await create(name);
-  for (const { id: peer } of nodes.slice(1))
-    nodes[0].replica.handle({ type: 'peerRuleSet', peer, ruleSetMax: allRuleSets.length });
+  announce(allRuleSets.length);
   const pay = async (name: string, serial: number, through = node) => {
     const client = await through.connect(t);
     if (name !== 'default') assert.equal(await client.ask(`auth ${name} s`), '+OK');

@@ -220,6 +220,7 @@ function pauseClients(
   const durationMs = parseInteger(duration);
   if (durationMs === null) return errorReply('ERR timeout is not an integer or out of range');
   if (durationMs < 0) return errorReply('ERR timeout is negative');
+  if (Date.now() + durationMs >= 2 ** 63) return errorReply('ERR timeout is out of range');
   clientPause.begin(scope, durationMs);
   if (isInExec) return okReply;
   clientPause.settleAfterWrites(new PendingReply(connection));
