@@ -52,6 +52,8 @@ async function compile(folder: string): Promise<void> {
   if (existsSync(join(folder, 'tools/bundle.mjs'))) {
     // Some commits bundle with rollup, which is now installed only in test/node_modules.
     await symlink(join(root, 'test/node_modules'), join(folder, 'tools/node_modules'), 'junction');
+    // Others name a package's file by its path.
+    await symlink(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
     await run(process.execPath, ['tools/bundle.mjs'], { cwd: folder });
     return;
   }

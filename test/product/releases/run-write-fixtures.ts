@@ -85,6 +85,7 @@ const recipes: Record<string, Record<string, Recipe>> = {
     'snapshot-10': { features: allFeatures.filter((name) => name !== 'owners'), hasBackup: true },
   },
   '36c600c': { 'snapshot-12': { features: [...untilUsers, 'owners'], hasBackup: true } },
+  '2579a94': { 'snapshot-13': { features: allFeatures, hasBackup: true } },
 };
 
 /** The operations that differ between `leto` and `leto-cluster`. */

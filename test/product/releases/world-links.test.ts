@@ -37,6 +37,8 @@ const links: Record<string, { link: string; moment: unknown }> = {
   ...linksOf('3ede1c8', 'world-links.json'),
   ...linksOf('6a3dbc9', 'world-links.json'),
   ...linksOf('351d965', 'world-links.json'),
+  ...linksOf('03b5fc3', 'world-links.json'),
+  ...linksOf('2579a94', 'world-links.json'),
 };
 
 function linksOf(commit: string, file: string): typeof links {
