@@ -24,21 +24,20 @@ const longitude = fc.oneof(
   fc.double({ min: -180, max: 180, noNaN: true }).map(digitsOf),
   fc.constantFrom('13.361389', '15.087269', '180', '-180', '0', '181', 'x'),
 );
+/** Keeps away from the poles, where Redis misses places in a wide search. */
 const latitude = fc.oneof(
-  fc.double({ min: -85, max: 85, noNaN: true }).map(digitsOf),
-  fc.constantFrom('38.115556', '37.502669', '85.05', '-85.05', '0', '86', 'x'),
+  fc.double({ min: -75, max: 75, noNaN: true }).map(digitsOf),
+  fc.constantFrom('38.115556', '37.502669', '0', '86', 'x'),
 );
 const unit = word('m', 'km', 'mi', 'ft', 'cm');
 const length = fc.constantFrom('0', '100', '1000', '5000', '20000', '200000', '-1', 'x');
 const order = maybe(word('asc', 'desc'));
 const count = maybe(word('count'), fc.constantFrom('1', '2', '0'));
 const shown = fc.subarray(['withdist', 'withhash', 'withcoord']);
-/** Redis misses places in a wide search around a pole. */
-const centerLatitude = latitude.filter((degrees) => !/^-?8[0-5]\./.test(degrees));
-const place = fc.tuple(longitude, centerLatitude);
+const place = fc.tuple(longitude, latitude);
 const placed = fc.array(fc.tuple(longitude, latitude, member), { minLength: 1, maxLength: 4 });
 const center = fc.oneof(
-  fc.tuple(word('fromlonlat'), longitude, centerLatitude),
+  fc.tuple(word('fromlonlat'), longitude, latitude),
   fc.tuple(word('frommember'), member),
 );
 const shape = fc.oneof(

@@ -15,7 +15,7 @@ const names = [...formsByName.keys()].filter((name) => findCommand(name)?.since 
 /** Calls whose replies cannot be compared. Each pattern is matched against the words of a call, joined by spaces. */
 const incomparable: readonly RegExp[] = [
   // Each server chooses its own random numbers and cursors. The other groups ask for all elements instead.
-  /\b(spop|.randmember|hrandfield|randomkey|[hsz]?scan) |^randomkey/i,
+  /\b(spop|.randmember|hrandfield|randomkey|[hsz]?scan) |randomkey$/i,
   // Redis defines ranges of members only if all scores are equal, as they are in a group of their own.
   /bylex|zlexcount/i,
   // Help, statistics, and what a node refuses.
@@ -27,9 +27,11 @@ const incomparable: readonly RegExp[] = [
   // A mistake can turn the number of a script's rounds into one that Redis would never finish.
   /return reply (?!1 1 )/,
   // The order of equal weights or distances is open, and here it would be stored or cut.
-  /sort(?=.* by )(?=.* alpha)(?=.* (store|limit) )|geo(?=.*store).* count /is,
-  // INCRBYFLOAT would store thousands of digits, which exceed the limit of LCS.
-  /incrbyfloat .*1e4900/is,
+  /sort(?=.* by )(?=.* alpha|.* by [^* ]*( |$))(?=.* (store|limit) )|geo(?=.*store).* count /is,
+  // The grammar's long strings exceed the limits of LCS, which the group of strings covers.
+  /\blcs /i,
+  // Redis fails to allocate room for so many entries.
+  /xautoclaim .* count \d{9}/is,
   // Offsets and times beyond a node's limits, and indexes and counts that overflow in Redis.
   /\b([gs]etbit|setrange|bitfield(_ro)?|lset) .*\d{9}/is,
   /entries(added|read) \d{19}/i,

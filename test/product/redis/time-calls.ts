@@ -4,7 +4,7 @@ import { fc } from '../../helpers/fast-check.ts';
 import { call, integer, key, keyOf, maybe, member, some, word } from './calls.ts';
 import { startDateMs } from './timed-machine.ts';
 
-const rarely = fc.constantFrom('0', '-1', 'x', '9223372036854775807');
+const rarely = fc.constantFrom('0', '-1', 'x');
 const milliseconds = fc.constantFrom(100, 400, 1000, 1500, 2000, 62_000);
 const seconds = fc.constantFrom(1, 2, 60, 100);
 

@@ -123,13 +123,18 @@ function describeConsumers({ consumers }: ConsumerGroup, nowMs: number, rules: R
   );
 }
 
-function runStream(stream: Stream, options: Args, rules: RuleSet, aheadMs: number): Reply {
+function runStream(
+  stream: Stream,
+  [word, , ...options]: Args,
+  rules: RuleSet,
+  aheadMs: number,
+): Reply {
   if (options.length === 0) return briefly(stream);
   const [full = '', count = 'count', digits = String(shownDefault)] = options;
   const isKnown = full.toLowerCase() === 'full' && count.toLowerCase() === 'count';
   if (!isKnown || options.length === 2 || options.length > 3)
     refuseCommand(
-      "ERR unknown subcommand or wrong number of arguments for 'STREAM'. Try XINFO HELP.",
+      `ERR unknown subcommand or wrong number of arguments for '${rules.repliesAs72 ? word : 'STREAM'}'. Try XINFO HELP.`,
     );
   const countMax = numberOf(digits);
   return inFull(stream, countMax < 0 ? shownDefault : countMax || Infinity, rules, aheadMs);
@@ -163,7 +168,7 @@ function runXinfo(store: Store, [word = '', ...args]: Args, nowMs: number): Repl
   const { rules, isReading, dateAheadMs } = store.owner;
   // Earlier rule sets show log time in a log entry, and a script may have stored it.
   const aheadMs = isReading || rules.keepsStreamsAs72 ? (dateAheadMs ?? 0) : 0;
-  if (subcommand === 'stream') return runStream(stream, args.slice(1), rules, aheadMs);
+  if (subcommand === 'stream') return runStream(stream, [word, ...args], rules, aheadMs);
   if (subcommand === 'groups') return describeGroups(stream, rules);
   return describeConsumers(groupOf(store, key, name), nowMs, rules);
 }
