@@ -47,6 +47,8 @@ export class FunctionRunner {
    * of them, because a library that was loaded under an old rule set may use any. Null under those rule sets.
    */
   readonly #loader: Engine | null = null;
+  /** A library as compiled for `#loader`, for as long as its form for calls is cached. Applications load it at each start. */
+  readonly #forLoading = new WeakMap<Prototype, Prototype>();
   readonly #texts: CompiledTexts;
   /** Collects the functions that a library registers, by name. Null unless its top-level code is running. */
   #registered: Map<ByteString, Registered> | null = null;
@@ -70,7 +72,9 @@ export class FunctionRunner {
     const engine = this.#loader ?? this.#redis.engine;
     // Compile for the calls now, while the peers expect a long turn.
     const forCalls = this.#compile(code);
-    const program = this.#loader ? compileLibrary(engine, code) : forCalls;
+    const program =
+      this.#forLoading.get(forCalls) ?? (this.#loader ? compileLibrary(engine, code) : forCalls);
+    if (this.#loader) this.#forLoading.set(forCalls, program);
     const limits = owner.rules.scriptLimits;
     try {
       const functions = this.#register(engine, program, 0, limits);
