@@ -34,7 +34,7 @@ const incomparable: readonly RegExp[] = [
   /xautoclaim .* count \d{9}/is,
   // Offsets and times beyond a node's limits, and indexes and counts that overflow in Redis.
   /\b([gs]etbit|setrange|bitfield(_ro)?|lset) .*\d{9}/is,
-  /entries(added|read) \d{19}/i,
+  /entries(added|read) \d{19}|retrycount \d{16}/i,
   /\b(p?expire(at)?|p?setex|[ep]x(at)?) .*\d{16}/is,
   /\bb[lrz]\w+ .*1e-?4\d\d/is,
 ];

@@ -87,6 +87,8 @@ function readClaim({ owner }: Store, [, , consumer = '', idle, ...words]: Args, 
   } satisfies OptionReaders;
   const refuse = (word: ByteString) => refuseCommand(`ERR Unrecognized XCLAIM option '${word}'`);
   const { retrycount = -1, ...given } = readOptions(words.slice(idCount), readers, refuse);
+  if (retrycount > deliveriesMax && rules.keepsStreamsAs72)
+    refuseCommand('ERR RETRYCOUNT may be at most 2^52');
   const deliveries = retrycount < 0 ? null : Math.min(retrycount, deliveriesMax);
   // Redis ignores a time before 1970. A time before the cluster's start is valid, and is negative on its clock.
   const earliestMs = rules.repliesAs72 ? -(owner.dateAheadMs ?? 0) : 0;
