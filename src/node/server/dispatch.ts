@@ -55,8 +55,9 @@ export function dispatch(
   }
   const name = request[0] ?? '';
   const args = request.slice(1);
-  // RAFT SESSION sets a deduplication id for one command only, so consume it even if this command is refused.
-  const session = client.takeSession();
+  // RAFT SESSION tags one write, and is used up even if that write is refused.
+  const session =
+    client.session && precedesTaggedWrite(connection, name) ? null : client.takeSession();
   // If RAFT SESSION failed, the next command would run without deduplication, so reject it. RAFT commands are exempt,
   // so that the client can send RAFT SESSION again.
   // A client that another node has declared anonymous gets NOAUTH instead, because it may not have sent RAFT SESSION itself.
@@ -70,6 +71,19 @@ export function dispatch(
   client.request = null;
   if (refusal) refuse(node, connection, request, refusal);
   else if (!node.monitors.isEmpty) showToMonitors(node, connection, request);
+}
+
+/** The server's commands that write, or that begin or end a transaction or a session. */
+const sessionUsers: ReadonlySet<string> = new Set(['multi', 'exec', 'discard', 'acl', 'raft']);
+
+/**
+ * Returns whether a command, such as GET or PING, leaves the tag of RAFT SESSION for a later write. A forwarding node
+ * tags each command by itself.
+ */
+function precedesTaggedWrite({ client }: Connection, name: ByteString): boolean {
+  if (client.session === 'refused' || client.isForwarder) return false;
+  const serverName = findServerCommand(name)?.name;
+  return serverName ? !sessionUsers.has(serverName) : findCommand(name)?.kind === 'read';
 }
 
 /** As in Redis, monitors see no command of the category `admin`. */

@@ -20,6 +20,15 @@ test('RAFT SESSION deduplicates only the next command, not later ones', async (t
   assert.deepEqual(await client.values(4), ['+OK', 1, 2, 3]);
 });
 
+test('RAFT SESSION tags the next write, whatever reads come before it', async (t) => {
+  const client = await (await startLeader(t)).connect(t);
+  for (const [at, between] of ['get n', 'ping', 'select 0', 'watch other', 'info server'].entries())
+    for (const _attempt of ['first', 'retry']) {
+      client.send(`raft session c ${at + 1}`, between, 'incr n');
+      assert.equal((await client.values(3))[2], at + 1, between);
+    }
+});
+
 test('RAFT SESSION does not affect commands sent on other connections', async (t) => {
   const node = await startLeader(t);
   const [one, other] = [await node.connect(t), await node.connect(t)];

@@ -68,7 +68,7 @@ export class ClientState implements NodeClient, Caller {
   /** When the client was last active, on the monotonic clock (`performance.now()`). */
   lastActiveMs: number;
   /**
-   * The session id and serial that RAFT SESSION set to deduplicate the next command (dissertation 6.3), or null.
+   * The session id and serial that RAFT SESSION set to deduplicate the next write (dissertation 6.3), or null.
    * `refused` means that RAFT SESSION failed: the command must not run, as the client assumes it is safe to retry.
    */
   session: SessionSerial | 'refused' | null = null;

@@ -266,7 +266,7 @@ function setFollower(
 const serialPattern = /^[0-9]{1,15}$/;
 
 /**
- * RAFT SESSION id serial: makes the next command of this connection, if a write, exactly-once. A node that forwards the
+ * RAFT SESSION id serial: makes the next write of this connection exactly-once. A node that forwards the
  * write adds the creation number of its client's user. Before rule set 5, a node of 0.7.0 then repeats the command
  * without that number, which must not reset it.
  */
