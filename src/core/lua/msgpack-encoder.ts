@@ -60,7 +60,7 @@ function encodeValue(
   depth: number,
 ): void {
   interpreter.meter.spendSteps(valueSteps);
-  if (typeof value === 'number') packed.add(encodeNumber(value));
+  if (typeof value === 'number') packed.add(encodeNumber(value, interpreter.isExact));
   else if (typeof value === 'string') {
     interpreter.meter.spendBytes(value.length);
     packed.add(header(textForm, value.length) + value);
@@ -76,8 +76,9 @@ function header({ base, baseMax, sized }: LengthForm, length: number): ByteStrin
   return String.fromCharCode(first) + integerBytes(BigInt(length), bytes);
 }
 
-function encodeNumber(value: number): ByteString {
-  if (!Number.isInteger(value) || Math.abs(value) >= 2 ** 63) {
+function encodeNumber(value: number, isExact: boolean): ByteString {
+  const fits = Math.abs(value) < 2 ** 63 || (isExact && value === -(2 ** 63));
+  if (!Number.isInteger(value) || !fits) {
     const isSingle = Object.is(Math.fround(value), value);
     return isSingle ? `\xca${floatBytes(value, 4)}` : `\xcb${floatBytes(value, 8)}`;
   }

@@ -46,6 +46,7 @@ const differences: readonly (readonly [calls: RegExp, spellings: Words])[] = [
   [/^b[lrz].*(\?$|pop \?)/, beyondDoubles],
   [/^bitfield.* [iu]\?/, withNul],
   [/^config/, ['-1']],
+  [/^xclaim .* retrycount/, ['9007199254740993', '9223372036854775807']],
   // Redis fails to allocate room for so many entries.
   [/^xautoclaim .* count/, ['9007199254740993']],
   // An error quotes an argument without its control characters, and shortens a long one.
