@@ -59,7 +59,7 @@ test('a leader blocked in DEBUG SLEEP is replaced, and CLUSTER FAILOVER FORCE wo
   assert.match(await redisCli(sleeper.port, 'role'), /^master/);
 });
 
-for (const cause of ['FAILOVER', 'a graceful stop']) {
+for (const cause of ['SENTINEL FAILOVER', 'a graceful stop']) {
   test(`${cause} does not transfer leadership to a dead follower, even one with an up-to-date log`, {
     skip,
   }, async (t) => {
@@ -73,7 +73,8 @@ for (const cause of ['FAILOVER', 'a graceful stop']) {
     const { port } = dead;
     await dead.kill();
     await untilDown([leader.port], [port]);
-    if (cause === 'FAILOVER') assert.match(await redisCli(leader.port, 'failover'), /^OK/);
+    if (cause === 'SENTINEL FAILOVER')
+      assert.match(await redisCli(leader.port, 'sentinel', 'failover', 'mymaster'), /^OK/);
     else await leader.stop();
     await cluster.waitForLeader({ not: leader });
     const targets = () =>

@@ -6,6 +6,7 @@ import {
   copyInto,
   newByteArray,
   sliceOf,
+  unreachable,
 } from '../../../base/index.ts';
 import { zeroBlock } from '../../encoding/shared-zeros.ts';
 import {
@@ -130,5 +131,7 @@ function applyTo(words: Int32Array, operation: BitOperation, other: Int32Array, 
     for (let at = 0; at < count; at += 1) words[at] = (words[at] as number) | (other[at] as number);
   else if (operation === 'xor')
     for (let at = 0; at < count; at += 1) words[at] = (words[at] as number) ^ (other[at] as number);
-  else for (let at = 0; at < count; at += 1) words[at] = ~(other[at] as number);
+  else if (operation === 'not')
+    for (let at = 0; at < count; at += 1) words[at] = ~(other[at] as number);
+  else unreachable(operation);
 }

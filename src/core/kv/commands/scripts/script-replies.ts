@@ -153,11 +153,14 @@ export class ReplyMaker {
       return bulkReply(this.#counted(value));
     }
     if (typeof value === 'number') return integerReply(toReplyInteger(value));
-    if (typeof value === 'boolean' && this.#protocol === 3)
-      return this.#rules.runsScriptsAs72 ? booleanReply(value) : integerReply(Number(value));
-    if (value === true) return integerReply(1);
+    if (value === true || value === false) return this.#fromBoolean(value);
     if (!isTable(value)) return nullReply;
     return depth > replyDepthMax ? tooDeep : this.#fromTable(value, depth + 1);
+  }
+
+  #fromBoolean(value: boolean): Reply {
+    if (this.#protocol !== 3) return value ? integerReply(1) : nullReply;
+    return this.#rules.runsScriptsAs72 ? booleanReply(value) : integerReply(Number(value));
   }
 
   #fromTable(table: LuaTable, depth: number): Reply {
