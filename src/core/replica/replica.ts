@@ -186,13 +186,17 @@ export class Replica {
   /**
    * Returns a mark to store ahead of `Effects.persist`, or null if the stored one still holds. With it, `resumeClock`
    * lets keys expire while the node is down.
+   * @example if (effects.persist) storedMark = replica.takeClockMark() ?? storedMark;
    */
   takeClockMark(): ClockMark | null {
     const dateMs = this.#calendar.dateMs ?? this.#state.nowMs;
     return this.#clockMarks.take(this.#state, this.logTimeMs, dateMs);
   }
 
-  /** Counts the `passedMs` since this node stored `mark`, up to its last reading of the clock. Call it at the start. */
+  /**
+   * Counts the `passedMs` since this node stored `mark`, up to its last reading of the clock. Call it at the start.
+   * @example replica.resumeClock(storedMark, startDateMs - storedMark.dateMs);
+   */
   resumeClock(mark: ClockMark, passedMs: number): void {
     if (mark.lastTerm === this.#state.log.lastTerm)
       this.#logClock.raise(logTimeAfter(mark, passedMs));
