@@ -139,6 +139,7 @@ export class Driver {
         checkers.afterAppendEntries(node, replica, input.message);
       return;
     }
+    (input.request as Operation).logTimesMs.push(replica.logTimeMs);
     const { lastIndex } = replica.raftState.log;
     replica.handle(input);
     checkers.afterRequest(node, replica, input.request as Operation, lastIndex);

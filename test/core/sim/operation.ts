@@ -33,8 +33,8 @@ export interface Operation extends Request {
   outcome: Outcome | null;
   /** The highest committed index when it was answered. */
   answeredAtIndex: number;
-  /** The node's log time when it answered. */
-  answeredAtLogTimeMs: number;
+  /** The node's log time when it got the request, and when it answered. Its leader may have set the clock in between. */
+  readonly logTimesMs: number[];
 }
 
 /**
@@ -91,7 +91,7 @@ export function newOperation(
     status: 'open',
     outcome: null,
     answeredAtIndex: 0,
-    answeredAtLogTimeMs: 0,
+    logTimesMs: [],
   };
   connection.operations.push(operation);
   return operation;

@@ -14,6 +14,7 @@ interface Regression {
 }
 
 const regressions: readonly Regression[] = [
+  { seed: 129116762, reason: 'the checker judged a local read by a later clock' },
   { seed: 100040945, reason: 'the checker did not count a wiped disk as lost entries' },
   {
     seed: 31337383,

@@ -138,7 +138,7 @@ export class Clients {
     }
     operation.outcome = outcome;
     operation.answeredAtIndex = this.#committed.lastIndex;
-    operation.answeredAtLogTimeMs = node.replica?.logTimeMs ?? 0;
+    operation.logTimesMs.push(node.replica?.logTimeMs ?? 0);
     switch (outcome.type) {
       case 'notLeader':
       case 'overloaded':
@@ -251,8 +251,10 @@ export class Clients {
     for (let index = from; index <= to; index += 1) {
       const machine = this.#committed.machineAt(index);
       // A local read hides the keys that have expired by its node's clock.
-      const nowMs = operation.client.readMode === 'local' ? operation.answeredAtLogTimeMs : 0;
-      if (machine?.asOf(nowMs, () => isRightReply(machine, operation.command, reply))) return index;
+      const timesMs = operation.client.readMode === 'local' ? operation.logTimesMs : [0];
+      const isRightAt = (nowMs: number) =>
+        machine?.asOf(nowMs, () => isRightReply(machine, operation.command, reply));
+      if (timesMs.some(isRightAt)) return index;
     }
     const { number, connection } = operation;
     const node = connection.node.id;
