@@ -186,7 +186,7 @@ export class Replica {
   /**
    * Returns a mark to store ahead of `Effects.persist`, or null if the stored one still holds. With it, `resumeClock`
    * lets keys expire while the node is down.
-   * @example if (effects.persist) storedMark = replica.takeClockMark() ?? storedMark;
+   * @example const toStore = replica.takeEffects().persist && replica.takeClockMark();
    */
   takeClockMark(): ClockMark | null {
     const dateMs = this.#calendar.dateMs ?? this.#state.nowMs;
@@ -195,7 +195,8 @@ export class Replica {
 
   /**
    * Counts the `passedMs` since this node stored `mark`, up to its last reading of the clock. Call it at the start.
-   * @example replica.resumeClock(storedMark, startDateMs - storedMark.dateMs);
+   * @example replica.handle({ type: 'clock', nowMs });
+   * replica.resumeClock(mark, nowMs - mark.nowMs);
    */
   resumeClock(mark: ClockMark, passedMs: number): void {
     if (mark.lastTerm === this.#state.log.lastTerm)
