@@ -139,3 +139,9 @@ test("the RESP3 types in a script's reply survive a snapshot and a forwarding no
   assert.deepEqual(readReply(Buffer.from(sent, 'latin1'), 0), reply);
   assert.deepEqual(decodeSessionReply(encodeSessionReply(reply)), reply);
 });
+
+test('cmsgpack packs the lowest 64-bit integer as an integer from rule set 8 on', () => {
+  const script = 'return cmsgpack.pack(-2^63):byte(1)';
+  const tags = [7, 8].map((ruleSet) => ask(newMachine({ ruleSet }), 'eval', script, '0'));
+  assert.deepEqual(tags, [`(integer) ${0xca}`, `(integer) ${0xd3}`]);
+});

@@ -76,7 +76,6 @@ export const libraryCalls = [
   ]),
   evaluate("return {verbatim_string = {format = 'markdown', string = 'a\\0b'}}"),
   evaluate('return {double = 0/0}'),
-  evaluate('return cmsgpack.pack(-2^63, 2^63)'),
   evaluate("return cjson.encode(redis.pcall('incr', 'a', 'b'))"),
   evaluate("return cjson.encode(redis.pcall('incrby', 'a', 'b'))"),
   evaluate("return redis.call('waitaof', 0, 0, 0)"),
