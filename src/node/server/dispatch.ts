@@ -57,7 +57,7 @@ export function dispatch(
   const args = request.slice(1);
   // RAFT SESSION tags one write, and is used up even if that write is refused.
   const session =
-    client.session && precedesTaggedWrite(connection, name) ? null : client.takeSession();
+    client.session && precedesTaggedWrite(connection, request) ? null : client.takeSession();
   // If RAFT SESSION failed, the next command would run without deduplication, so reject it. RAFT commands are exempt,
   // so that the client can send RAFT SESSION again.
   // A client that another node has declared anonymous gets NOAUTH instead, because it may not have sent RAFT SESSION itself.
@@ -74,16 +74,17 @@ export function dispatch(
 }
 
 /** The server's commands that write, or that begin or end a transaction or a session. */
-const sessionUsers: ReadonlySet<string> = new Set(['multi', 'exec', 'discard', 'acl', 'raft']);
+const usesTag = /^(multi|exec|discard|acl\|(set|del)user|raft\|session)$/;
 
 /**
  * Returns whether a command, such as GET or PING, leaves the tag of RAFT SESSION for a later write. A forwarding node
  * tags each command by itself.
  */
-function precedesTaggedWrite({ client }: Connection, name: ByteString): boolean {
+function precedesTaggedWrite({ client }: Connection, [name = '', ...args]: RawRequest): boolean {
   if (client.session === 'refused' || client.isForwarder) return false;
-  const serverName = findServerCommand(name)?.name;
-  return serverName ? !sessionUsers.has(serverName) : findCommand(name)?.kind === 'read';
+  const command = findServerCommand(name);
+  if (!command) return findCommand(name)?.kind === 'read';
+  return !usesTag.test(command.subcommands ? calledName(command.name, args) : command.name);
 }
 
 /** As in Redis, monitors see no command of the category `admin`. */

@@ -62,3 +62,16 @@ test('a forwarded session keeps its user when a follower of 0.7.0 repeats it wit
   assert.deepEqual(await forwarder.values(4), ['+OK', '+OK', '+OK', 10]);
   assert.equal(await pay('blue', 1), '10');
 });
+
+test('a write that follows its tag and then a login belongs to the new user', async (t) => {
+  const { leader, pay } = await setUp(t, 0);
+  const client = await leader.connect(t);
+  await client.check(
+    ['auth blue s', '+OK'],
+    ['raft session till 1', '+OK'],
+    ['auth green s', '+OK'],
+    ['incrby balance 10', 10],
+  );
+  assert.match(await pay('blue', 1), withheld);
+  assert.equal(await pay('green', 1), '10');
+});

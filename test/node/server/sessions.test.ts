@@ -22,7 +22,15 @@ test('RAFT SESSION deduplicates only the next command, not later ones', async (t
 
 test('RAFT SESSION tags the next write, whatever reads come before it', async (t) => {
   const client = await (await startLeader(t)).connect(t);
-  for (const [at, between] of ['get n', 'ping', 'select 0', 'watch other', 'info server'].entries())
+  for (const [at, between] of [
+    'get n',
+    'ping',
+    'select 0',
+    'watch other',
+    'info server',
+    'acl whoami',
+    'raft leader',
+  ].entries())
     for (const _attempt of ['first', 'retry']) {
       client.send(`raft session c ${at + 1}`, between, 'incr n');
       assert.equal((await client.values(3))[2], at + 1, between);

@@ -136,6 +136,9 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   /** Logs the client in, lifts the pre-AUTH request size limits, and retries a request that exceeded them. */
   authenticate(login: Login): void {
     this.client.login = login;
+    // A saved reply belongs to the user who runs the write, and not to the one who tagged it.
+    const { session } = this.client;
+    if (session && session !== 'refused') this.client.session = { ...session, owner: login.birth };
     this.client.isAuthenticated = true;
     this.#decoder.limits = requestLimits;
     this.#decode(Buffer.alloc(0));
