@@ -19,7 +19,7 @@ import type { Connection } from '../client/connection.ts';
 import { PendingReply } from '../client/pending-command.ts';
 import type { NodeContext } from '../node-context.ts';
 import { clientTextBytesMax } from '../server-limits.ts';
-import { parseInteger } from './integers.ts';
+import { parseInteger, parseTimeout } from './integers.ts';
 import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 import { type Subcommand, withSubcommands } from './subcommands.ts';
 
@@ -217,10 +217,8 @@ function pauseClients(
   const scope = word.toLowerCase();
   if (scope !== 'all' && scope !== 'write')
     return errorReply('ERR CLIENT PAUSE mode must be WRITE or ALL');
-  const durationMs = parseInteger(duration);
-  if (durationMs === null) return errorReply('ERR timeout is not an integer or out of range');
-  if (durationMs < 0) return errorReply('ERR timeout is negative');
-  if (Date.now() + durationMs >= 2 ** 63) return errorReply('ERR timeout is out of range');
+  const durationMs = parseTimeout(duration);
+  if (typeof durationMs !== 'number') return durationMs;
   clientPause.begin(scope, durationMs);
   if (isInExec) return okReply;
   clientPause.settleAfterWrites(new PendingReply(connection));

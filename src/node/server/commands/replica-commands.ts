@@ -13,7 +13,7 @@ import { knownLeader } from '../forward/known-leader.ts';
 import { notLeaderReply } from '../forward/redirection.ts';
 import type { NodeContext } from '../node-context.ts';
 import { runFailover } from './failover-commands.ts';
-import { parseInteger } from './integers.ts';
+import { parseInteger, parseTimeout } from './integers.ts';
 import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 
 const onFollower = errorReply(
@@ -44,11 +44,9 @@ function runWait(
   [count = '', timeout = '']: Args,
   localMin: number | null = null,
 ): Reply | null {
-  const [followersMin, timeoutMs] = [parseInteger(count), parseInteger(timeout)];
+  const [followersMin, timeoutMs] = [parseInteger(count), parseTimeout(timeout)];
   if (followersMin === null) return notAnIntegerReply;
-  if (timeoutMs === null) return errorReply('ERR timeout is not an integer or out of range');
-  if (timeoutMs < 0) return errorReply('ERR timeout is negative');
-  if (Date.now() + timeoutMs >= 2 ** 63) return errorReply('ERR timeout is out of range');
+  if (typeof timeoutMs !== 'number') return timeoutMs;
   const { leadership, log } = node.replica.raftState;
   const { followerMode, lastWriteIndex } = connection.client;
   if (!leadership && followerMode !== 'proxy')
