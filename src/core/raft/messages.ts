@@ -38,6 +38,8 @@ export interface RequestVote extends Envelope {
 export interface RequestVoteReply extends Envelope {
   readonly type: 'RequestVoteReply';
   readonly voteGranted: boolean;
+  /** The voter's log time, if it knows that. Raft does not use it: see core/replica/log-clock.ts. */
+  readonly logTimeMs?: number;
 }
 
 /**

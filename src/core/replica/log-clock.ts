@@ -10,12 +10,18 @@
  * its clock is really ahead or the leader's message was only delayed. If the follower kept an estimate that was ahead,
  * it could later become the leader and expire a key early, such as a client's lock.
  *
+ * A node that has restarted may have counted too much downtime, because its system clock was set forward meanwhile. So
+ * a voter sends its own log time with its vote, and such a candidate adopts that if it is much earlier.
+ *
  * While any key has a TTL, an idle leader appends a timestamp entry twice a second. That keeps the nodes' clock marks
  * current, and tells a backup, or a node that has lost its mark, what the time was.
  */
 
 import { decodeLogTime } from '../kv/index.ts';
 import { beforeLog, type LogIndex, type Message, noTerm, type RaftState } from '../raft/index.ts';
+
+/** A voter's time is older by the delay of its vote. Only a larger difference than this suggests a wrong clock. */
+const voteDelayMsMax = 1000;
 
 /** The cluster's clock showed `logTimeMs` when the node's own clock showed `atMs`. */
 interface Reading {
@@ -30,6 +36,8 @@ export class LogClock {
   /** The latest reading of the cluster's clock received from a leader, and that leader's term. */
   #received: Reading;
   #receivedTerm = noTerm;
+  /** What the time rests on: only the log's timestamps, also a measured downtime, or a leader, which may be this node. */
+  #source: 'log' | 'downtime' | 'leader' = 'log';
   /** Caches the highest timestamp in the log up to `index`, so that a new leader scans only the later entries. */
   #searched = { index: beforeLog, term: noTerm, latestMs: 0 };
 
@@ -45,9 +53,29 @@ export class LogClock {
     return this.#extrapolate(this.#reading);
   }
 
-  /** Moves the clock forward to `logTimeMs`, from a log entry or a clock mark. Never moves it back. */
+  /** Moves the clock forward to `logTimeMs`, which must be a log entry's timestamp. Never moves it back. */
   raise(logTimeMs: number): void {
     if (logTimeMs > this.nowMs) this.#reading = { logTimeMs, atMs: this.#raft.nowMs };
+  }
+
+  /** Moves the clock forward to the time that a clock mark and the node's downtime give. */
+  resume(logTimeMs: number): void {
+    this.raise(logTimeMs);
+    this.#source = 'downtime';
+  }
+
+  /** Must be called when this node becomes the leader. */
+  lead(): void {
+    this.raiseToLog();
+    this.#source = 'leader';
+  }
+
+  /** Returns the messages with this node's time in its votes, unless it lacks the time for which it was down. */
+  withTimeInVotes(messages: readonly Message[]): readonly Message[] {
+    if (this.#source === 'log') return messages;
+    return messages.map((message) =>
+      message.type === 'RequestVoteReply' ? { ...message, logTimeMs: this.nowMs } : message,
+    );
   }
 
   /** Counts `ms` that have passed on all nodes, but on none of their own clocks. */
@@ -75,11 +103,20 @@ export class LogClock {
     this.raise(latestMs);
   }
 
-  /** Syncs this clock to the timestamp in the leader's AppendEntries. Call after Raft has handled the message. */
+  /** Takes the time from the leader's AppendEntries, or from a vote. Call after Raft has handled the message. */
   handleMessage(message: Message, appliedMs: number): void {
     const { leaderId, currentTerm } = this.#raft;
-    if (message.type !== 'AppendEntries' || message.from !== leaderId) return;
-    if (message.term === currentTerm) this.follow(message.logTimeMs, appliedMs);
+    if (message.term !== currentTerm) return;
+    if (message.type === 'AppendEntries' && message.from === leaderId)
+      this.follow(message.logTimeMs, appliedMs);
+    if (message.type === 'RequestVoteReply' && message.logTimeMs !== undefined)
+      this.#checkDowntime(message.logTimeMs, appliedMs);
+  }
+
+  #checkDowntime(votersMs: number, appliedMs: number): void {
+    if (this.#source !== 'downtime' || this.nowMs <= votersMs + voteDelayMsMax) return;
+    this.#reading = { logTimeMs: Math.max(votersMs, appliedMs), atMs: this.#raft.nowMs };
+    this.raiseToLog();
   }
 
   /**
@@ -95,8 +132,10 @@ export class LogClock {
     // entries may lag behind its clock, so if they committed after all, their keys could expire early.
     const hasOnlyLeadersEntries =
       log.lastTerm === currentTerm || log.lastIndex <= (following?.matchIndex ?? 0);
-    if (hasOnlyLeadersEntries || this.#extrapolate(this.#received) < this.nowMs)
+    if (hasOnlyLeadersEntries || this.#extrapolate(this.#received) < this.nowMs) {
       this.#reading = this.#received;
+      this.#source = 'leader';
+    }
     this.raise(appliedMs);
   }
 

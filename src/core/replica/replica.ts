@@ -199,8 +199,8 @@ export class Replica {
    * replica.resumeClock(mark, nowMs - mark.nowMs);
    */
   resumeClock(mark: ClockMark, passedMs: number): void {
-    if (mark.lastTerm === this.#state.log.lastTerm)
-      this.#logClock.raise(logTimeAfter(mark, passedMs));
+    if (mark.lastTerm === this.#state.log.lastTerm && passedMs >= 0)
+      this.#logClock.resume(logTimeAfter(mark, passedMs));
   }
 
   /** Handles one input, such as a message or a request. The next `takeEffects` returns the resulting I/O. */
@@ -295,7 +295,11 @@ export class Replica {
     // The fields are listed because V8 is 100x slower for an object literal that begins with a spread.
     return {
       persist: ready.persist,
-      messages: ready.messages,
+      // Only a node that knows no leader has votes to send, so the others are spared the search.
+      messages:
+        this.#state.leaderId === null
+          ? this.#logClock.withTimeInVotes(ready.messages)
+          : ready.messages,
       answers,
       adminAnswers,
       chunkRequests: ready.chunkRequests,
@@ -506,7 +510,7 @@ export class Replica {
   #handleLeadershipChange(): void {
     this.#leadership = this.#state.leadership;
     this.#hasWork = true;
-    if (this.#leadership) this.#logClock.raiseToLog();
+    if (this.#leadership) this.#logClock.lead();
     this.#raft.setLogTime(this.logTimeMs);
     this.#answers.addUncertain(this.#writes.takeAll(), { type: 'leadershipLost' });
     this.#dropLargeWrites(this.#notLeader());

@@ -232,16 +232,18 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
 };
 
 /**
- * The optional fields of a disk test travel in a prefix: a LongTurn of term 0. Returns the number to send as its
- * `forMs`, or 0 if the message needs no prefix.
+ * A message's optional field travels in a prefix: a LongTurn of term 0, which a node that lacks the field ignores.
+ * Returns the number to send as its `forMs`, or 0 if the message needs no prefix.
  */
 function prefixOf(message: PeerMessage): number {
   if (message.type === 'AppendEntries') return message.diskTest ?? 0;
+  if (message.type === 'RequestVoteReply') return message.logTimeMs ?? 0;
   return message.type === 'AppendEntriesReply' && message.isTestingDisk ? 1 : 0;
 }
 
 function withPrefix(message: PeerMessage, prefix: number): PeerMessage {
   if (message.type === 'AppendEntries') return { ...message, diskTest: prefix };
+  if (message.type === 'RequestVoteReply') return { ...message, logTimeMs: prefix };
   return message.type === 'AppendEntriesReply' ? { ...message, isTestingDisk: true } : message;
 }
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { n1, n2 } from '../raft/node.ts';
+import { n1, n2, n3 } from '../raft/node.ts';
 import { bulk, connection, missing, type ReplicaNode, threeReplicas } from './replica-node.ts';
 
 test('in an idle cluster a key expires on every node when it is due', () => {
@@ -94,6 +94,41 @@ test('the time for which all nodes were down counts, and no read sees a key that
     assert.ok(lateMs >= 0 && lateMs < 100, `${node.id} is ${lateMs} ms late`);
   }
 });
+
+for (const [voter, voterDownMs] of [
+  ['has stayed up', null],
+  ['has restarted too', 0],
+] as const)
+  test(`a node whose clock was set forward while it was down takes the time of a voter that ${voter}`, () => {
+    const cluster = threeReplicas();
+    cluster.leader.send(connection(), 'set k v px 20000');
+    cluster.advance(100);
+    cluster.isolate(n1);
+    cluster.member(n2).restart(3_600_000);
+    if (voterDownMs !== null) cluster.member(n3).restart(voterDownMs);
+    cluster.elect(n2);
+    cluster.advance(1000);
+    for (const id of [n2, n3]) assert.ok(lifetimeMs(cluster.member(id)) > 15_000, id);
+  });
+
+for (const [voter, restart] of Object.entries({
+  'has lost its clock mark': (node: ReplicaNode) => {
+    node.clockMark = null;
+    node.restart();
+  },
+  'has a clock from before its mark': (node: ReplicaNode) => node.restart(-3_600_000),
+}))
+  test(`a voter that ${voter} brings no expired key back`, () => {
+    const cluster = threeReplicas();
+    cluster.leader.send(connection(), 'set k v px 20000');
+    cluster.advance(100);
+    cluster.isolate(n1);
+    cluster.member(n2).restart(60_000);
+    restart(cluster.member(n3));
+    cluster.elect(n2);
+    cluster.advance(1000);
+    for (const id of [n2, n3]) assert.equal(cluster.member(id).value('k'), undefined, id);
+  });
 
 test('a node ignores a clock mark from before the last term of its log', () => {
   const cluster = threeReplicas();

@@ -137,6 +137,8 @@ export class Driver {
       if (before) checkers.elections.afterPreVote(node, before, replica.raftState);
       if (input.type === 'message' && input.message.type === 'AppendEntries')
         checkers.afterAppendEntries(node, replica, input.message);
+      if (input.type === 'message' && input.message.type === 'RequestVoteReply')
+        checkers.afterVote(node, replica, input.message);
       return;
     }
     (input.request as Operation).logTimesMs.push(replica.logTimeMs);

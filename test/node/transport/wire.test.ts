@@ -53,6 +53,13 @@ test('the disk health check fields of AppendEntries and its reply survive encodi
   assert.deepEqual(frameOf(marked[0]), frameOf(raft.longTurn(sender, receiver, 0, 7), request));
 });
 
+test("a vote's log time survives encoding and decoding, in the prefix that 0.7.0 skips", () => {
+  const vote = raft.requestVoteReply(sender, receiver, 3, true);
+  const timed = { ...vote, logTimeMs: 2 ** 40 };
+  assert.deepEqual(read(frameOf(timed, vote)), [timed, vote]);
+  assert.deepEqual(frameOf(timed), frameOf(raft.longTurn(sender, receiver, 0, 2 ** 40), vote));
+});
+
 test('a decoded message takes its sender and receiver from the connection, not from the encoded bytes', () => {
   const frame = frameOf(raft.preVoteReply(sender, receiver, 3, true));
   const [message] = readMessages(new ByteReader(frame), receiver, sender);

@@ -5,6 +5,7 @@ import type {
   Configuration,
   Message,
   Persist,
+  RequestVoteReply,
 } from '../../../../src/core/raft/index.ts';
 import type { AdminAnswer, Answer, Effects, Replica } from '../../../../src/core/replica/index.ts';
 import type { SimAdminRequest } from '../admin-request.ts';
@@ -159,6 +160,10 @@ export class Checkers {
 
   afterAppendEntries(node: SimNode, replica: Replica, message: AppendEntries): void {
     this.#logTimes.afterAppendEntries(node, replica, message);
+  }
+
+  afterVote(node: SimNode, replica: Replica, message: RequestVoteReply): void {
+    this.#logTimes.afterVote(node, replica, message);
   }
 
   /** Called after a node has run its timers, and has sent the replies that were due. */

@@ -3,7 +3,12 @@
  * which keys expire. Whether they expire on time is checked in lifetimes.ts.
  */
 
-import type { AppendEntries, Message, RaftState } from '../../../../src/core/raft/index.ts';
+import type {
+  AppendEntries,
+  Message,
+  RaftState,
+  RequestVoteReply,
+} from '../../../../src/core/raft/index.ts';
 import type { Replica } from '../../../../src/core/replica/index.ts';
 import { logTimeLagMsMax } from '../../../../src/core/replica/replica-options.ts';
 import type { SimNode } from '../node.ts';
@@ -73,6 +78,12 @@ export class LogTimes {
     const received = isOld ? before : { term, logTimeMs, nowMs };
     this.#received[index] = received;
     return received.logTimeMs + nowMs - received.nowMs;
+  }
+
+  /** A vote may set the clock of a restarted candidate back, but not behind the voter's. */
+  afterVote({ index }: SimNode, { logTimeMs }: Replica, vote: RequestVoteReply): void {
+    if (logTimeMs >= (vote.logTimeMs ?? Number.POSITIVE_INFINITY))
+      this.#shownMs[index] = Math.min(logTimeMs, this.#shownMs[index] ?? 0);
   }
 
   /** Checks that a leader never sends a log time lower than one that it has already reported. */
