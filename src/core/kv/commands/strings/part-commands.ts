@@ -18,6 +18,7 @@ import {
   sinceChunks,
 } from '../../costs/string-estimates.ts';
 import { limitReply, redisValueBytesMax } from '../../replies/refusal.ts';
+import { latestRuleSet } from '../../rule-sets.ts';
 import type { Store } from '../../store/store.ts';
 import {
   ChunkedString,
@@ -84,20 +85,26 @@ function runGetRange(store: Store, [key = '', first = '', last = '']: Args): Rep
   return bulkReply(isReversed ? '' : sliceOfText(value, positionOf(from), positionOf(to) + 1));
 }
 
-function checkSetRange([, offset = '', part = '']: Args): Reply | null {
-  const at = integerOf(offset);
-  if (at < 0n) return errorReply(badOffset);
-  const end = part === '' ? 0n : at + BigInt(part.length);
+function checkSetRange(args: Args, rules = latestRuleSet): Reply | null {
+  if (integerOf(args[1] ?? '') < 0n) return errorReply(badOffset);
+  // Redis looks at the key's type before it checks the size.
+  return rules.repliesAs72 ? null : checkEnd(args);
+}
+
+function checkEnd([, offset = '', part = '']: Args): Reply | null {
+  const end = part === '' ? 0n : integerOf(offset) + BigInt(part.length);
   if (end > redisValueBytesMax) return errorReply(tooLong);
   return end > valueBytesMax ? limitReply(tooLong) : null;
 }
 
 /** Overwrites part of a string, padding it with zeros if the offset is past its end. */
 function runSetRange(store: Store, args: Args): Reply {
-  const refusal = checkSetRange(args);
+  const refusal = checkSetRange(args, store.owner.rules);
   if (refusal) return refusal;
   const [key = '', offset = '', part = ''] = args;
   const value = stringAt(store, key) ?? '';
+  const tooLarge = checkEnd(args);
+  if (tooLarge) return tooLarge;
   const length = textLengthOf(value);
   if (part === '') return integerReply(length);
   const at = Number(offset);
