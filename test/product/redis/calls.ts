@@ -32,7 +32,7 @@ export const integer = fc.oneof(
   { weight: 8, arbitrary: fc.integer({ min: -6, max: 6 }).map(String) },
   { weight: 1, arbitrary: fc.constantFrom('', 'x', '1.5', '9223372036854775807', '+1', ' 1') },
 );
-/** Lacks the huge number, which overflows in Redis 7.2 as an index of LSET or as a count of a stream's entries. */
+/** Lacks the huge number, which overflows in Redis 7.2 as an index of LSET or as a count of a stream's entries, and exceeds our RETRYCOUNT. */
 export const smallInteger = integer.filter((digits) => digits.length < 10);
 export const float = fc.oneof(
   { weight: 4, arbitrary: fc.integer({ min: -4, max: 4 }).map(String) },

@@ -28,6 +28,8 @@ const incomparable: readonly RegExp[] = [
   /return reply (?!1 1 )/,
   // The order of equal weights or distances is open, and here it would be stored or cut.
   /sort(?=.* by )(?=.* alpha|.* by [^* ]*( |$))(?=.* (store|limit) )|geo(?=.*store).* count /is,
+  // A stored distance shows its last digits, which depend on the C library.
+  /storedist/i,
   // The grammar's long strings exceed the limits of LCS, which the group of strings covers.
   /\blcs /i,
   // Redis fails to allocate room for so many entries.

@@ -49,7 +49,15 @@ export const largeCollectionCalls = [
   ...['lrange', 'ltrim'].map((name) => call(name, key.list, index, index)),
   ...['lset', 'lrem'].map((name) => call(name, key.list, index, one)),
   call('linsert', key.list, word('before', 'after'), one, one),
-  call('sort', fc.oneof(key.list, key.set), maybe(word('alpha')), word('limit'), index, index),
+  // In Redis, SORT changes a sorted set's encoding, and with it the digits of ZSCAN.
+  call(
+    'sort',
+    fc.oneof(key.list, key.set).filter((name) => name !== 'zset1'),
+    maybe(word('alpha')),
+    word('limit'),
+    index,
+    index,
+  ),
 ];
 
 const position = fc

@@ -86,6 +86,8 @@ function routed(call: Call, wanted: Route, isQueued: boolean): Line[] {
   const staysOut = isQueued ? name === 'select' : mayBlock(call);
   const route = showsOrder || (wanted === 'alone' && staysOut) ? 'pcall' : wanted;
   const line = lineOf([...routes[route], ...call], call);
+  // Redis's SORT fails if an earlier command has left `errno` set. Reading a score clears it.
+  if (/^sort/i.test(name)) return [lineOf(['zadd', 'none', 'xx', '1', 'a']), line];
   // DBSIZE in Redis counts the expired keys that no command has met yet.
   return name === 'dbsize' ? [lineOf(['scan', '0', 'count', '1000']), line] : [line];
 }

@@ -96,7 +96,7 @@ export const streamGroupCalls = [
     consumer,
     idle,
     id,
-    maybe(word('retrycount'), integer),
+    maybe(word('retrycount'), smallInteger),
     maybe(word('x')),
   ),
   call('xautoclaim', key, group, consumer, idle, start, count, maybe(word('justid'))),
