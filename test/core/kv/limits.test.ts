@@ -204,8 +204,9 @@ test('KEYS accepts a database of 100,000 keys, and SETRANGE an end at 64 MiB, bu
   assert.equal(show(client.run(['keys', '*'])), '[]');
   size += 1;
   assert.match(show(client.run(['keys', '*'])), /at most 100000 keys; use SCAN/);
-  const check = (offset: number) => findCommand('setrange')?.check?.(['k', `${offset}`, 'x']);
-  assert.deepEqual([check(2 ** 26 - 1), check(2 ** 26)?.type], [null, 'error']);
+  const writeAt = (offset: number) => show(client.run(['setrange', 'k', `${offset}`, 'x']));
+  assert.equal(writeAt(2 ** 26 - 1), `(integer) ${2 ** 26}`);
+  assert.match(writeAt(2 ** 26), /exceeds maximum allowed size/);
 });
 
 test('past its limit, a transaction runs no script, and small writes only up to the limit once more', () => {
