@@ -36,6 +36,8 @@ export interface ThreadCounts {
   /** Calls of fdatasync. */
   readonly syncs: number;
   readonly writtenBytes: number;
+  /** The part of `writtenBytes` that went into whole files. While a node runs, only its clock mark is written that way. */
+  readonly wholeFileBytes: number;
   /** Null on systems other than Linux. */
   readonly scheduling: Scheduling | null;
 }
@@ -81,7 +83,7 @@ const sampleMicroseconds = 500;
 const allocationSampleBytes = 16 * 1024;
 const delayResolutionMs = 10;
 
-const calls = { messages: 0, immediates: 0, syncs: 0, writtenBytes: 0 };
+const calls = { messages: 0, immediates: 0, syncs: 0, writtenBytes: 0, wholeFileBytes: 0 };
 
 const begin: { readonly [M in Measurement]: Begin<M> } = {
   counts: beginCounts,
@@ -163,6 +165,12 @@ function countCalls(): void {
     if (!(data instanceof Uint8Array) || data.some(Boolean)) calls.writtenBytes += written;
     return written;
   }) as typeof writeSync;
+  const { writeFileSync } = fs;
+  fs.writeFileSync = (...args) => {
+    const before = calls.writtenBytes;
+    writeFileSync(...args);
+    calls.wholeFileBytes += calls.writtenBytes - before;
+  };
   syncBuiltinESMExports();
 }
 
@@ -193,6 +201,7 @@ async function beginCounts(): Promise<() => Promise<ThreadCounts>> {
       immediates: calls.immediates - before.immediates,
       syncs: calls.syncs - before.syncs,
       writtenBytes: calls.writtenBytes - before.writtenBytes,
+      wholeFileBytes: calls.wholeFileBytes - before.wholeFileBytes,
       scheduling,
     };
   };

@@ -51,6 +51,9 @@ const idleHopsPerMsMax = 0.1;
 /** A similar allowance for a disk thread, which syncs the file `synced.mark` once a second. */
 const markSyncsPerMsMax = 1 / 1000;
 
+/** A clock mark has 45 bytes. A node stores one when a message is delayed, and one when a later message is 25 ms faster. */
+const clockMarkBytesPerMsMax = (2 * 45) / 25;
+
 const nodeIds = ['n1', 'n2', 'n3'];
 const value = 'x'.repeat(64);
 const replyTimeoutMs = 60_000;
@@ -96,6 +99,18 @@ function logSyncsOf({ syncs, elapsedMs }: ThreadCounts): number {
   return syncs - elapsedMs * markSyncsPerMsMax;
 }
 
+/** Clock marks have a budget of their own, because their number follows the machine's delays and not the writes. */
+function checkWrittenBytes(
+  { writtenBytes, wholeFileBytes, elapsedMs }: ThreadCounts,
+  bytesMax: number,
+): void {
+  assert.ok(writtenBytes - wholeFileBytes <= bytesMax, `${writtenBytes - wholeFileBytes} bytes`);
+  assert.ok(
+    wholeFileBytes <= elapsedMs * clockMarkBytesPerMsMax,
+    `${wholeFileBytes} bytes of marks in ${elapsedMs} ms`,
+  );
+}
+
 function countsOf(results: ThreadResults<'counts'>, name: string): ThreadCounts {
   const counts = results.get(name);
   assert.ok(counts, `${name} has counts`);
@@ -121,7 +136,7 @@ test('writes sent one at a time stay within their budgets for fsyncs, bytes writ
   const sum = syncs.reduce((total, count) => total + count, 0);
   assert.ok(sum >= 2 * writes, `${writes} writes were acknowledged after ${syncs} syncs`);
   assert.ok(Math.max(...disks.map(logSyncsOf)) <= alone.syncsMax * writes, `${syncs} syncs`);
-  for (const { writtenBytes } of disks) assert.ok(writtenBytes <= alone.writtenBytesMax * writes);
+  for (const disk of disks) checkWrittenBytes(disk, alone.writtenBytesMax * writes);
   for (const { messages } of disks) assert.ok(messages <= alone.messagesOfDiskMax * writes);
   for (const node of nodesIn(results)) assert.deepEqual([node.syncs, node.writtenBytes], [0, 0]);
   const leader = hopsOf(countsOf(results, cluster.leader), writes);
@@ -149,9 +164,9 @@ test('pipelined writes are batched into shared disk syncs and peer messages', as
   const writes = 200 * pipeline;
   const results = await measure('counts', writes, pipeline);
   for (const disk of disksIn(results)) {
-    const { syncs, writtenBytes } = disk;
+    const { syncs } = disk;
     assert.ok(logSyncsOf(disk) <= piped.syncsMax * writes, `${syncs} syncs`);
-    assert.ok(writtenBytes <= piped.writtenBytesMax * writes, `${writtenBytes} bytes`);
+    checkWrittenBytes(disk, piped.writtenBytesMax * writes);
   }
   const { messages } = hopsOf(countsOf(results, cluster.leader), writes);
   assert.ok(messages <= piped.messagesOfLeaderMax, `${messages} messages`);

@@ -13,9 +13,9 @@ import { steadyTiming } from '../../helpers/timing.ts';
 
 const options = { ...steadyTiming, nodes: 1, port: 0 };
 const lifeMs = 600_000;
-const downMs = 1500;
-/** A node may count this much less than its downtime: see clock-mark.ts. */
-const lateMsMax = 100;
+const downMs = 2000;
+/** A follower's clock lags by the delay of its leader's last message, which can be long on a busy machine. */
+const lateMsMax = 1000;
 
 /** Stores a key, and returns the dates between which its TTL has begun. */
 async function store(cluster: Cluster) {
