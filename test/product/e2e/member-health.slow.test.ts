@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { Redis } from 'ioredis';
 import { startCluster } from '../../../src/programs/library/index.ts';
 import { until } from '../../helpers/leto.ts';
 import { endWithTest } from '../../helpers/resources.ts';
@@ -59,7 +60,7 @@ test('a leader blocked in DEBUG SLEEP is replaced, and CLUSTER FAILOVER FORCE wo
   assert.match(await redisCli(sleeper.port, 'role'), /^master/);
 });
 
-for (const cause of ['SENTINEL FAILOVER', 'a graceful stop']) {
+for (const cause of ['FAILOVER', 'SENTINEL FAILOVER', 'a graceful stop']) {
   test(`${cause} does not transfer leadership to a dead follower, even one with an up-to-date log`, {
     skip,
   }, async (t) => {
@@ -73,7 +74,13 @@ for (const cause of ['SENTINEL FAILOVER', 'a graceful stop']) {
     const { port } = dead;
     await dead.kill();
     await untilDown([leader.port], [port]);
-    if (cause === 'SENTINEL FAILOVER')
+    // FAILOVER is refused in mode `moved`, which CLUSTER NODES needs.
+    if (cause === 'FAILOVER') {
+      const client = new Redis(leader.port, '127.0.0.1');
+      t.after(() => client.disconnect());
+      await client.call('raft', 'follower', 'proxy');
+      assert.equal(await client.call('failover'), 'OK');
+    } else if (cause === 'SENTINEL FAILOVER')
       assert.match(await redisCli(leader.port, 'sentinel', 'failover', 'mymaster'), /^OK/);
     else await leader.stop();
     await cluster.waitForLeader({ not: leader });
