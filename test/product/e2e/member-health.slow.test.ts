@@ -76,8 +76,7 @@ for (const cause of ['FAILOVER', 'SENTINEL FAILOVER', 'a graceful stop']) {
     await untilDown([leader.port], [port]);
     // FAILOVER is refused in mode `moved`, which CLUSTER NODES needs.
     if (cause === 'FAILOVER') {
-      const client = new Redis(leader.port, '127.0.0.1');
-      t.after(() => client.disconnect());
+      const client = endWithTest(t, new Redis(leader.port, '127.0.0.1'));
       await client.call('raft', 'follower', 'proxy');
       assert.equal(await client.call('failover'), 'OK');
     } else if (cause === 'SENTINEL FAILOVER')
