@@ -11,7 +11,7 @@
  * it could later become the leader and expire a key early, such as a client's lock.
  *
  * A node that has restarted may have counted too much downtime, because its system clock was set forward meanwhile. So
- * a voter sends its own log time with its vote, and such a candidate adopts that if it is much earlier.
+ * a voter sends its own log time with its vote, and such a candidate adopts that if it is earlier.
  *
  * While any key has a TTL, an idle leader appends a timestamp entry twice a second. That keeps the nodes' clock marks
  * current, and tells a backup, or a node that has lost its mark, what the time was.
@@ -19,9 +19,6 @@
 
 import { decodeLogTime } from '../kv/index.ts';
 import { beforeLog, type LogIndex, type Message, noTerm, type RaftState } from '../raft/index.ts';
-
-/** A voter's time is older by the delay of its vote. Only a larger difference than this suggests a wrong clock. */
-const voteDelayMsMax = 1000;
 
 /** The cluster's clock showed `logTimeMs` when the node's own clock showed `atMs`. */
 interface Reading {
@@ -114,7 +111,7 @@ export class LogClock {
   }
 
   #checkDowntime(votersMs: number, appliedMs: number): void {
-    if (this.#source !== 'downtime' || this.nowMs <= votersMs + voteDelayMsMax) return;
+    if (this.#source !== 'downtime' || this.nowMs <= votersMs) return;
     this.#reading = { logTimeMs: Math.max(votersMs, appliedMs), atMs: this.#raft.nowMs };
     this.raiseToLog();
   }

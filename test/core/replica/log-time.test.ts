@@ -100,15 +100,21 @@ for (const [voter, voterDownMs] of [
   ['has restarted too', 0],
 ] as const)
   test(`a node whose clock was set forward while it was down takes the time of a voter that ${voter}`, () => {
-    const cluster = threeReplicas();
-    cluster.leader.send(connection(), 'set k v px 20000');
-    cluster.advance(100);
-    cluster.isolate(n1);
-    cluster.member(n2).restart(3_600_000);
-    if (voterDownMs !== null) cluster.member(n3).restart(voterDownMs);
-    cluster.elect(n2);
-    cluster.advance(1000);
-    for (const id of [n2, n3]) assert.ok(lifetimeMs(cluster.member(id)) > 15_000, id);
+    for (const forwardMs of [0, 10, 100, 900, 3_600_000]) {
+      const cluster = threeReplicas();
+      const setAtMs = cluster.leader.state.nowMs;
+      cluster.leader.send(connection(), 'set k v px 20000');
+      cluster.advance(100);
+      cluster.isolate(n1);
+      cluster.member(n2).restart(forwardMs);
+      if (voterDownMs !== null) cluster.member(n3).restart(voterDownMs);
+      cluster.elect(n2);
+      cluster.advance(1000);
+      for (const node of [cluster.member(n2), cluster.member(n3)]) {
+        const lateMs = lifetimeMs(node) - (20_000 - (cluster.member(n1).state.nowMs - setAtMs));
+        assert.ok(lateMs >= 0 && lateMs < 100, `${node.id}: ${lateMs} ms late after ${forwardMs}`);
+      }
+    }
   });
 
 for (const [voter, restart] of Object.entries({
