@@ -96,6 +96,10 @@ export const flags = [
     help: 'let other machines reach -listen, -http and -raftbind without a password, secret or TLS',
   },
   {
+    name: 'no-password',
+    help: 'open data that had a password to clients without one',
+  },
+  {
     name: 'join',
     argument: 'host:port',
     help:
