@@ -27,6 +27,10 @@ export function peersOf(configuration: Configuration, self: NodeId): NodeId[] {
   return [...configuration.voters, ...configuration.learners].filter((id) => id !== self);
 }
 
+export function storeIdOf({ storeIds }: Configuration, id: NodeId): string | null {
+  return storeIds && Object.hasOwn(storeIds, id) ? (storeIds[id] ?? null) : null;
+}
+
 export function sharesAddress(addresses: AddressesById, id: NodeId): boolean {
   const others = Object.entries(addresses).filter(([other]) => other !== id);
   return others.some(([, address]) => address === addresses[id]);
@@ -38,8 +42,9 @@ export function checkConfiguration(configuration: Configuration): void {
   assert(new Set(members).size === members.length, 'a member is listed twice', ...members);
 }
 
-export function encodeConfiguration({ voters, learners, addresses }: Configuration): ByteString {
-  return JSON.stringify({ voters, learners, addresses });
+export function encodeConfiguration(configuration: Configuration): ByteString {
+  const { voters, learners, addresses, storeIds } = configuration;
+  return JSON.stringify({ voters, learners, addresses, storeIds });
 }
 
 /**
@@ -48,7 +53,7 @@ export function encodeConfiguration({ voters, learners, addresses }: Configurati
  * @throws {LetoError} LETO_ASSERTION
  */
 export function decodeConfiguration(data: ByteString): Configuration {
-  const { voters, learners, addresses } = JSON.parse(data) as Partial<Configuration>;
+  const { voters, learners, addresses, storeIds } = JSON.parse(data) as Partial<Configuration>;
   assert(Array.isArray(voters) && Array.isArray(learners), 'cannot read a configuration', data);
-  return addresses ? { voters, learners, addresses } : { voters, learners };
+  return { voters, learners, ...(addresses && { addresses }), ...(storeIds && { storeIds }) };
 }

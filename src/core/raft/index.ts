@@ -11,6 +11,7 @@ export {
   membersMax,
   peersOf,
   sharesAddress,
+  storeIdOf,
 } from './configuration.ts';
 export type { RaftEvent } from './events.ts';
 export type { AdminCommand, AdminOutcome, AdminRefusal } from './extensions/admin-command.ts';
@@ -31,6 +32,12 @@ export type { MembershipChange, MembershipRefusal } from './extensions/membershi
 export { votersAfter } from './extensions/membership.ts';
 export { hasLease, leaseShare } from './extensions/read-index.ts';
 export { diskWaitIntervalMs } from './extensions/slow-disk.ts';
+export {
+  type StoreClaim,
+  type StoreConflict,
+  storeClaim,
+  storeConflict,
+} from './extensions/store-ids.ts';
 export { bestTransferTarget, startTransfer } from './extensions/transfer.ts';
 export { MemoryDisk, newMemoryDisk } from './memory/memory-disk.ts';
 export type {

@@ -33,6 +33,7 @@ import {
   type ProposeChangeResult,
   proposeAddresses,
   proposeChange,
+  proposeStoreIds,
 } from './extensions/membership.ts';
 import { handlePing, handlePingReply } from './extensions/ping.ts';
 import {
@@ -87,6 +88,7 @@ import type {
   LogIndex,
   NodeId,
   SnapshotChunk,
+  StoreIdsById,
 } from './types.ts';
 
 /**
@@ -248,6 +250,11 @@ export class Raft {
    */
   proposeAddresses(moved: AddressesById): ProposeChangeResult {
     return proposeAddresses(this.#state, moved);
+  }
+
+  /** @internal Proposes a configuration entry that records the store ids of the given members. */
+  proposeStoreIds(storeIds: StoreIdsById): ProposeChangeResult {
+    return proposeStoreIds(this.#state, storeIds);
   }
 
   /**

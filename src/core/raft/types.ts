@@ -45,9 +45,12 @@ export interface Configuration {
   readonly learners: readonly NodeId[];
   /** The `host:port` where each member listens for peers. Absent when all nodes run in one process. */
   readonly addresses?: AddressesById;
+  /** Which disk each member is, as far as a leader has recorded it. Absent when all nodes run in one process. */
+  readonly storeIds?: StoreIdsById;
 }
 
 export type AddressesById = Readonly<Record<string, string>>;
+export type StoreIdsById = Readonly<Record<string, string>>;
 
 /** A point in the log: the index and term of an entry, and the members as of that entry. */
 export interface LogBase {

@@ -32,6 +32,7 @@ import type { Input } from './input.ts';
 import { LargeWrites, type PartLog } from './large-writes.ts';
 import { LogClock } from './log-clock.ts';
 import { MemberAddresses } from './member-addresses.ts';
+import { MemberStores } from './member-stores.ts';
 import { PendingAdminRequests, settledConfigurationIndex } from './pending-admin-requests.ts';
 import { ownWriteIndex, PendingReads, type ReadIndexRequest } from './pending-reads.ts';
 import { PendingWrites } from './pending-writes.ts';
@@ -58,6 +59,7 @@ export class Replica {
   readonly #state: Readonly<RaftState>;
   readonly #adminRequests: PendingAdminRequests;
   readonly #memberAddresses: MemberAddresses;
+  readonly #memberStores: MemberStores;
   readonly #ruleSets: RuleSetAgreement;
   readonly #snapshots: Snapshots;
   readonly #writes = new PendingWrites();
@@ -103,6 +105,7 @@ export class Replica {
       options.requestTimeoutMs,
     );
     this.#memberAddresses = new MemberAddresses(this.#raft);
+    this.#memberStores = new MemberStores(this.#raft);
     this.#snapshotSchedule = new SnapshotSchedule(options);
     this.#ruleSets = new RuleSetAgreement(options);
     this.#snapshots = new Snapshots(this.#raft, options, machine);
@@ -241,6 +244,9 @@ export class Replica {
       case 'nodeAddress':
         this.#memberAddresses.announce(input.node, input.address);
         break;
+      case 'nodeStore':
+        this.#memberStores.announce(input.node, input.storeId);
+        break;
       case 'peerRuleSet':
         this.#ruleSets.announce(input.peer, input.ruleSetMax);
         break;
@@ -317,10 +323,12 @@ export class Replica {
     if (!this.#largeWrites.isEmpty) this.#proceedWithLargeWrites();
     if (this.#reads.hasGathered)
       this.#requestReads(this.#reads.takeGathered(this.#state, this.#deadlineMs()));
+    const hasUnrecordedMembers = this.#memberStores.proceed();
     this.#adminRequests.proceed();
     const hasMovedMembers = this.#memberAddresses.proceed();
     this.#snapshots.proceed();
     this.#hasWork =
+      hasUnrecordedMembers ||
       hasMovedMembers ||
       this.#entryApplier.longTurns.isAnnouncing ||
       this.#readBudget.longTurns.isAnnouncing ||

@@ -11,7 +11,7 @@ import {
 import { type ByteReader, damaged } from './byte-reader.ts';
 import type { ByteWriter } from './byte-writer.ts';
 
-/** Writes the voters, the learners, and then pairs of id and address. */
+/** Writes the voters, the learners, and then pairs of id and address. For the store ids see `writeStoreIds`. */
 export function writeConfiguration(writer: ByteWriter, configuration: Configuration): void {
   writeTexts(writer, configuration.voters);
   writeTexts(writer, configuration.learners);
@@ -22,13 +22,30 @@ export function writeConfiguration(writer: ByteWriter, configuration: Configurat
 export function readConfiguration(reader: ByteReader): Configuration {
   const voters = readTexts(reader, membersMax).map(nodeId);
   const learners = readTexts(reader, membersMax).map(nodeId);
+  const addresses = readPairs(reader);
+  return addresses ? { voters, learners, addresses } : { voters, learners };
+}
+
+/** Writes pairs of id and store id. They are kept apart from their configuration, whose form 0.7.0 must be able to read. */
+export function writeStoreIds(writer: ByteWriter, { configuration }: LogBase): void {
+  writeTexts(writer, Object.entries(configuration.storeIds ?? {}).flat());
+}
+
+/** Returns `base` with the store ids that `writeStoreIds` wrote for it. @throws {LetoError} LETO_DATA_DAMAGED */
+export function readStoreIds(reader: ByteReader, base: LogBase): LogBase {
+  const storeIds = readPairs(reader);
+  return storeIds ? { ...base, configuration: { ...base.configuration, storeIds } } : base;
+}
+
+/** Reads a text for each of some members. Returns null if there are none. */
+function readPairs(reader: ByteReader): Record<string, string> | null {
   const texts = readTexts(reader, 2 * membersMax);
-  if (texts.length === 0) return { voters, learners };
-  if (texts.length % 2 !== 0) throw damaged('a member has no address');
+  if (texts.length === 0) return null;
+  if (texts.length % 2 !== 0) throw damaged('a member has no address or store id');
   const pairs = Array.from({ length: texts.length / 2 }, (_, at) =>
     texts.slice(2 * at, 2 * at + 2),
   );
-  return { voters, learners, addresses: Object.fromEntries(pairs) };
+  return Object.fromEntries(pairs);
 }
 
 export function writeLogBase(writer: ByteWriter, { index, term, configuration }: LogBase): void {

@@ -59,3 +59,12 @@ export async function nodeIdIn(folder: string): Promise<string | null> {
   const identity = await readOwner(folder);
   return identity?.nodeId ?? null;
 }
+
+/**
+ * Returns the store id of the data in `folder`; null when there is no data.
+ * @throws {LetoError} as `clusterIdIn` does
+ */
+export async function storeIdIn(folder: string): Promise<string | null> {
+  const identity = await readOwner(folder);
+  return identity?.storeId ?? null;
+}

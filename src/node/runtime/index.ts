@@ -13,8 +13,14 @@ export {
 export { probePort, toTlsDialOptions } from '../transport/index.ts';
 export { type BackupContent, backupFolder, restoreBackup, writeBackup } from './backup.ts';
 export { untilConversionIsSafe } from './before-conversion.ts';
-export { clusterIdIn, describeData, nodeIdIn } from './data-report.ts';
+export { clusterIdIn, describeData, nodeIdIn, storeIdIn } from './data-report.ts';
 export { untilAllAreBlank } from './first-start.ts';
+export {
+  type FounderState,
+  listenForOldPeers,
+  readFounderState,
+  writeFounderState,
+} from './founder.ts';
 export { FrozenState } from './frozen-state.ts';
 export { type Node, startNode } from './node.ts';
 export { realNowMs } from './real-time.ts';

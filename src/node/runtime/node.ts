@@ -59,11 +59,12 @@ import {
   restoreDefaultUser,
 } from '../server/index.ts';
 import { DiskClient } from '../storage/index.ts';
-import type { HistoryClaim } from '../transport/index.ts';
+import type { Hello, HistoryClaim } from '../transport/index.ts';
 import { type AccessHandlers, AccessReports } from './access-reports.ts';
 import { answerQuestion } from './answer-question.ts';
 import { Driver, type EffectHandlers } from './driver.ts';
 import { forceEvent, nextTimerAtMs } from './force-event.ts';
+import { oldPeerError } from './founder.ts';
 import { HeardRuleSets } from './heard-rule-sets.ts';
 import { HeldMessages } from './held-messages.ts';
 import { IdleCollector } from './idle-collector.ts';
@@ -84,6 +85,10 @@ interface NodeOptions {
   readonly onDiskFailed: (error: LetoError) => void;
   readonly observer?: NodeObserver;
   readonly onOpen?: AccessHandlers['onOpen'];
+  /** The id of a standalone node's data, by which its peers tell it from an earlier member with its id. */
+  readonly storeId?: string;
+  /** Called with the error to stop with, should this node have founded its cluster by mistake (founder.ts). */
+  readonly onOldPeer?: (error: LetoError) => void;
   /** The source of sequence numbers for events and messages, shared by all nodes of a cluster in one process. */
   readonly counters?: ClusterCounters;
   /** Shared memory in which the node publishes its Raft state to other threads. A standalone node has none. */
@@ -136,6 +141,8 @@ export class Node {
   readonly #idleCollector = new IdleCollector();
   /** Null in a cluster of threads, whose nodes all run the same version. */
   readonly #heard: HeardRuleSets | null;
+  readonly #storeId: string | null;
+  readonly #onOldPeer: NodeOptions['onOldPeer'];
   #network: PeerNetwork | null = null;
   #ports: NodePorts = { respPort: 0, raftPort: null, httpPort: null };
 
@@ -150,6 +157,8 @@ export class Node {
     this.#disk = disk;
     this.#post = post;
     this.#clock = clock;
+    this.#storeId = options.storeId ?? null;
+    this.#onOldPeer = options.onOldPeer;
     this.#heard = settings.advertised && new HeardRuleSets(settings.dataDir);
     this.#replica = new Replica(
       toReplicaOptions(settings),
@@ -270,8 +279,7 @@ export class Node {
     this.#rowWriter?.write(this.#replica.raftState);
     this.#driver.start(this.#disk.clockMark);
     const { id, advertised } = this.#settings;
-    if (advertised)
-      this.#driver.push({ type: 'nodeAddress', node: id, address: formatAddress(advertised.raft) });
+    if (advertised) this.#announce(id, advertised.raft, this.#storeId);
     this.#post({ type: 'running', ...this.#ports });
     this.#telemetry.start();
     this.#accessReports.passwordRead();
@@ -302,14 +310,24 @@ export class Node {
         this.#network?.checkHealthSoon();
         this.#driver.push({ type: 'peerLost', peer });
       },
-      onPeerHello: (peer, address, ruleSetMax) => {
-        this.#network?.checkHealthSoon();
-        this.#driver.push({ type: 'nodeAddress', node: peer, address });
-        if (ruleSetMax === null) return;
-        this.#heard?.note(peer, ruleSetMax);
-        this.#driver.push({ type: 'peerRuleSet', peer, ruleSetMax });
-      },
+      onPeerHello: (peer, hello) => this.#handleHello(peer, hello),
+      storeId: this.#storeId,
+      onOldPeer: (hello) => this.#onOldPeer?.(oldPeerError(this.#settings, hello, true)),
     });
+  }
+
+  #handleHello(peer: NodeId, hello: Hello | null): void {
+    this.#network?.checkHealthSoon();
+    this.#announce(peer, hello?.advertisedAddresses?.raft ?? null, hello?.store?.storeId ?? null);
+    if (!hello) return;
+    this.#heard?.note(peer, hello.ruleSetMax);
+    this.#driver.push({ type: 'peerRuleSet', peer, ruleSetMax: hello.ruleSetMax });
+  }
+
+  /** Tells the replica what a leader records about a member. */
+  #announce(node: NodeId, raft: Address | null, storeId: string | null): void {
+    this.#driver.push({ type: 'nodeAddress', node, address: raft && formatAddress(raft) });
+    this.#driver.push({ type: 'nodeStore', node, storeId });
   }
 
   /** The addresses at which the members, including this node, are known to serve clients. */

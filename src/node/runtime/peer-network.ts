@@ -6,27 +6,34 @@
 
 import type { MessagePort } from 'node:worker_threads';
 import { Prng } from '../../core/base/index.ts';
-import {
-  type Address,
-  type ClusterClock,
-  formatAddress,
-  type NodePorts,
-  type NodeSettings,
-  type ToNode,
+import type {
+  Address,
+  ClusterClock,
+  NodePorts,
+  NodeSettings,
+  ToNode,
 } from '../../core/control/index.ts';
 import { longCopyUs } from '../../core/kv/index.ts';
-import type { Configuration, NodeId } from '../../core/raft/index.ts';
+import {
+  type Configuration,
+  type NodeId,
+  peersOf,
+  storeClaim,
+  storeConflict,
+} from '../../core/raft/index.ts';
 import type { Replica } from '../../core/replica/index.ts';
 import { type ClientService, healthCheckIntervalMs } from '../server/index.ts';
 import {
   type DigestReport,
   FaultyTransport,
+  type Hello,
   type HistoryClaim,
   isOfRaft,
   type PeerMessage,
   PortTransport,
   type TcpHandlers,
   TcpTransport,
+  type TcpTransportOptions,
   type Transport,
 } from '../transport/index.ts';
 import { AdaptiveTimer } from './adaptive-timer.ts';
@@ -55,11 +62,12 @@ interface PeerNetworkOptions {
   historyClaim(): HistoryClaim;
   onMessage(message: Exclude<PeerMessage, DigestReport>): void;
   onPeerLost(peer: NodeId): void;
-  /**
-   * Called when a peer connects, with its Raft address and the newest version of the limits on Redis commands that it
-   * supports. Called with nulls when the peer disconnects.
-   */
-  onPeerHello(peer: NodeId, address: string | null, ruleSetMax: number | null): void;
+  /** Called when a peer that advertises its addresses connects, and with null when it disconnects. */
+  onPeerHello(peer: NodeId, hello: Hello | null): void;
+  /** Null in a thread: its supervisor never uses an id twice. */
+  readonly storeId: string | null;
+  /** Called when a peer shows that this node's id and address belong to a cluster that its data does not know. */
+  onOldPeer(hello: Hello): void;
 }
 
 export interface PeerNetwork extends PeerLinks {
@@ -149,17 +157,25 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
     maybeDefer: (frameBytes, decode) => maybeDefer(options, frameBytes, decode),
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
     onPeerToken: (peer, tokenHash) => peers.peerConnected(peer, tokenHash),
-    onPeerConnected: (peer, addresses, _claim, ruleSetMax) => {
+    onPeerConnected: (peer, addresses, hello) => {
       links?.handlePeerConnected(peer, addresses);
-      options.onPeerHello(peer, formatAddress(addresses.raft), ruleSetMax);
+      options.onPeerHello(peer, hello);
       telemetry.observe({ type: 'peerConnected', peer });
     },
-    onPeerDisconnected: (peer) => options.onPeerHello(peer, null, null),
+    onPeerDisconnected: (peer) => options.onPeerHello(peer, null),
+    onMistaken: (hello) => {
+      // Within a cluster that has other members, the caller may simply be behind.
+      const isAlone = peersOf(replica.raftState.configuration, settings.id).length === 0;
+      if (isAlone || hello.clusterId !== settings.clusterId) options.onOldPeer(hello);
+    },
     onPeerUnreachable: (reason) => telemetry.warn(reason),
   };
   const ruleSet = () => replica.machine.keyspace.rules.number;
   const tcpOptions = toTcpOptions(settings, clientPorts, historyClaim, ruleSet);
-  const tcp = await TcpTransport.listen({ ...tcpOptions, tokenHash: peers.tokenHash }, handlers);
+  const tcp = await TcpTransport.listen(
+    { ...tcpOptions, ...storeOptions(options), tokenHash: peers.tokenHash },
+    handlers,
+  );
   links = new MemberLinks(settings.id, tcp, clientAddresses);
   transport = withFaults(options, tcp);
   const stopChecking = checkReach(options, links);
@@ -175,6 +191,20 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
     close: () => {
       stopChecking();
       return transport.close();
+    },
+  };
+}
+
+function storeOptions({
+  replica: { raftState },
+  storeId,
+}: PeerNetworkOptions): Pick<TcpTransportOptions, 'storeId' | 'stores'> {
+  if (storeId === null) return {};
+  return {
+    storeId,
+    stores: {
+      claimTo: (peer) => storeClaim(raftState, storeId, peer),
+      conflictWith: (peer, claim) => storeConflict(raftState, storeId, peer, claim),
     },
   };
 }

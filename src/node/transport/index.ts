@@ -5,7 +5,8 @@ export { withLeanReads } from './lean-reads.ts';
 export { paceHandshakes } from './paced-handshakes.ts';
 export { type DigestReport, isOfRaft, type PeerMessage, type Publication } from './peer-message.ts';
 export { PortTransport } from './port-transport.ts';
-export type { AdvertisedAddresses, HistoryClaim } from './tcp-hello.ts';
+export type { AdvertisedAddresses, Hello, HistoryClaim } from './tcp-hello.ts';
+export { backoffMsMax } from './tcp-link.ts';
 export { probePort } from './tcp-probe.ts';
 export { type TcpHandlers, TcpTransport, type TcpTransportOptions } from './tcp-transport.ts';
 export {

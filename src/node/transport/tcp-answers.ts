@@ -15,6 +15,8 @@ const refusalReasons = [
   'secretMissing',
   'secretUnexpected',
   'secretMismatch',
+  'senderStore',
+  'receiverStore',
 ] as const;
 export type RefusalReason = (typeof refusalReasons)[number];
 

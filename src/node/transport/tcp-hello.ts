@@ -8,7 +8,13 @@
 
 import { LetoError } from '../../core/base/index.ts';
 import { type Address, portMax } from '../../core/control/index.ts';
-import { type NodeId, nodeId } from '../../core/raft/index.ts';
+import {
+  type LogIndex,
+  type NodeId,
+  nodeId,
+  type StoreClaim,
+  type Term,
+} from '../../core/raft/index.ts';
 import { ByteReader, ByteWriter, damaged } from '../codec/index.ts';
 import { Refusal } from './tcp-answers.ts';
 import { nonceBytes } from './tcp-proof.ts';
@@ -42,6 +48,8 @@ export interface Hello extends HistoryClaim {
   readonly ruleSetMax: number;
   /** The hash of the token with which the sender logs in to forward commands. Absent if it has none. */
   readonly tokenHash?: string | undefined;
+  /** Absent if the sender is a thread, runs 0.7.0, or has not opened its data. */
+  readonly store?: StoreClaim | undefined;
 }
 
 export interface ReceivedHello extends Hello {
@@ -50,13 +58,16 @@ export interface ReceivedHello extends Hello {
 }
 
 const magic = 'leto-raft';
-/** The version of the protocol that this node speaks: see docs/reference/formats.md. */
+/** The oldest version of the protocol that this node speaks: see docs/reference/formats.md. */
 const version = 9;
+/** The newest version, which adds store ids. */
+const versionMax = 10;
 /** The first version with this layout of the hello. A node of 0.7.0 gives it as its oldest. */
 const layoutVersion = 6;
 export const helloBytesMax = 1024;
 /** Allows only characters that are safe in the RESP lines and HTTP headers in which hosts are sent to clients. */
 const hostPattern = /^[A-Za-z0-9._:-]+$/;
+const storeIdPattern = /^[\w-]{1,64}$/;
 
 /** Encodes a hello. The nonce must be fresh for each connection, and null without a secret. */
 export function encodeHello(hello: Hello, nonce: Buffer | null): Uint8Array<ArrayBuffer> {
@@ -69,10 +80,31 @@ export function encodeHello(hello: Hello, nonce: Buffer | null): Uint8Array<Arra
   const { raft = null, resp = null, http = null } = advertisedAddresses ?? {};
   for (const address of [raft, resp, http]) writeAddress(writer, address);
   for (const flag of [isBlank, isAwaitingClaim]) writer.varint(Number(flag));
-  writer.varint(version);
+  writer.varint(versionMax);
   writer.varint(hello.ruleSetMax);
   writer.bytes(hello.tokenHash ?? '');
+  writeStoreClaim(writer, hello.store);
   return writer.take();
+}
+
+function writeStoreClaim(writer: ByteWriter, claim: StoreClaim | undefined): void {
+  writer.bytes(claim?.storeId ?? '');
+  if (!claim) return;
+  writer.bytes(claim.receiverStoreId ?? '');
+  writer.varint(claim.lastLogIndex);
+  writer.varint(claim.lastLogTerm);
+}
+
+function readStoreClaim(reader: ByteReader): StoreClaim | undefined {
+  const storeId = reader.bytes();
+  if (storeId === '') return undefined;
+  if (!storeIdPattern.test(storeId)) throw damaged('a store id in a hello is invalid');
+  return {
+    storeId,
+    receiverStoreId: reader.bytes() || null,
+    lastLogIndex: reader.varint() as LogIndex,
+    lastLogTerm: reader.varint() as Term,
+  };
 }
 
 /** Writes the port and then the host. A null address is written as port 0. */
@@ -82,17 +114,16 @@ function writeAddress(writer: ByteWriter, address: Address | null): void {
 }
 
 /**
- * Decodes and checks the hello that node `self` of cluster `clusterId` has received.
- * @throws {Refusal} when the sender is a Raft node, which should be sent the reason
+ * @throws {Refusal} when the sender is a Raft node of another version, which should be sent the reason
  * @throws {LetoError} LETO_DATA_FOREIGN or LETO_DATA_DAMAGED for anything else
  */
-export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId): ReceivedHello {
+export function decodeHello(frame: Uint8Array): ReceivedHello {
   const reader = new ByteReader(frame);
   if (reader.bytes() !== magic) {
     throw new LetoError('LETO_DATA_FOREIGN', 'a client of the Raft port is not a Raft node');
   }
   const versionMin = reader.varint();
-  if (versionMin < layoutVersion || versionMin > version) throw otherVersion();
+  if (versionMin < layoutVersion || versionMin > versionMax) throw otherVersion();
   const hello = {
     clusterId: reader.bytes(),
     from: nodeId(reader.bytes()),
@@ -102,16 +133,16 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
     isBlank: reader.varint() === 1,
     isAwaitingClaim: reader.varint() === 1,
   };
-  if (reader.isAtEnd || reader.varint() < version) throw otherVersion();
+  const newest = reader.isAtEnd ? 0 : reader.varint();
+  if (newest < version) throw otherVersion();
   const ruleSetMax = reader.varint();
   const tokenHash = reader.bytes() || undefined;
-  if (hello.clusterId !== clusterId) throw new Refusal('cluster', 'a node of another cluster');
-  if (hello.to !== self) throw new Refusal('node', `a node that looks for ${hello.to}`);
-  return { ...hello, ruleSetMax, tokenHash };
+  const store = newest >= versionMax ? readStoreClaim(reader) : undefined;
+  return { ...hello, ruleSetMax, tokenHash, store };
 }
 
 function otherVersion(): Refusal {
-  return new Refusal('version', `a node without protocol version ${version}`);
+  return new Refusal('version', `a node without protocol version ${version} or ${versionMax}`);
 }
 
 function readNonce(reader: ByteReader): boolean {

@@ -5,7 +5,7 @@
 
 import type { Socket } from 'node:net';
 import { LetoError } from '../../core/base/index.ts';
-import type { NodeId } from '../../core/raft/index.ts';
+import type { NodeId, StoreConflict } from '../../core/raft/index.ts';
 import { ByteReader } from '../codec/index.ts';
 import type { PeerMessage } from './peer-message.ts';
 import { encodeHelloAnswer, type HelloAnswer, Refusal } from './tcp-answers.ts';
@@ -23,10 +23,13 @@ interface LocalIdentity extends Pick<Protection, 'secret'> {
   readonly clusterId: string;
   /** Returns the rule set (version of the state machine's limits and costs) that a peer must support. */
   ruleSetMin(): number;
+  storeConflict(hello: ReceivedHello): StoreConflict | null;
 }
 
 interface InboundHandlers {
-  /** Called when the peer has sent a valid hello and, with a secret, proved that it knows it. */
+  /** Called when a node of any cluster has asked for this node's id and, with a secret, proved that it knows it. */
+  onCalled(hello: ReceivedHello): void;
+  /** Called when that node is accepted as a peer. */
   onAdmitted(hello: ReceivedHello): void;
   /** Called when the peer is refused because it lacks the rule set. */
   onTooOld(peer: NodeId): void;
@@ -47,6 +50,7 @@ export class TcpInboundConnection {
   readonly #onData = (chunk: Buffer) => this.#read(chunk);
   /** The messages of the chunk that is being decoded. */
   #messages: PeerMessage[] = [];
+  #isOfOtherCluster = false;
   #handleFrame: (frame: Buffer) => void = (frame) => this.#handleHello(frame);
 
   constructor(socket: Socket, local: LocalIdentity, handlers: InboundHandlers) {
@@ -84,9 +88,12 @@ export class TcpInboundConnection {
 
   #handleHello(frame: Buffer): void {
     const { clusterId, id, secret } = this.#local;
-    const hello = decodeHello(frame, clusterId, id);
-    this.#checkRuleSet(hello);
+    const hello = decodeHello(frame);
+    this.#isOfOtherCluster = hello.clusterId !== clusterId;
+    if (hello.to !== id) throw new Refusal('node', `a node that looks for ${hello.to}`);
+    if (!this.#isOfOtherCluster) this.#checkRuleSet(hello);
     if (secret === null) {
+      this.#checkCaller(hello);
       if (hello.wantsProof) throw new Refusal('secretUnexpected', 'a node that requires a secret');
       this.#admit(hello, null);
       return;
@@ -100,16 +107,30 @@ export class TcpInboundConnection {
   #handleProof(proof: Buffer, secret: string, hello: ReceivedHello, transcript: Transcript): void {
     if (!isSameDigest(proof, makeProof(secret, 'caller', transcript)))
       throw new Refusal('secretMismatch', 'a node with another secret');
+    this.#checkCaller(hello);
     this.#sendAnswer({ type: 'proof', bytes: makeProof(secret, 'called', transcript) });
     this.#admit(hello, new FrameSeal(secret, transcript));
+  }
+
+  /** Runs after the proof, so that a stranger can neither stop a founder nor test store ids. */
+  #checkCaller(hello: ReceivedHello): void {
+    this.#handlers.onCalled(hello);
+    if (this.#isOfOtherCluster) throw new Refusal('cluster', 'a node of another cluster');
+    this.#checkStores(hello);
+  }
+
+  #checkStores(hello: ReceivedHello): void {
+    const conflict = this.#local.storeConflict(hello);
+    if (conflict) throw new Refusal(conflict, 'a node that disagrees on a data folder');
   }
 
   #admit(hello: ReceivedHello, seal: FrameSeal | null): void {
     this.#decoder.payloadBytesMax = frameBytesMax;
     this.#handleFrame = (frame) => {
-      // Recheck the peer's version on every frame. While a connected peer is not a member, the cluster may upgrade to
-      // state machine rules that the peer does not support.
+      // Check again on every frame. While a connected peer is not a member, the cluster may upgrade to state machine
+      // rules that the peer does not support, or give its id to another node.
       this.#checkRuleSet(hello);
+      this.#checkStores(hello);
       const reader = new ByteReader(seal?.open(frame) ?? frame);
       for (const message of readMessages(reader, hello.from, this.#local.id))
         this.#messages.push(message);
@@ -144,7 +165,7 @@ export class TcpInboundConnection {
   #refuse({ reason }: Refusal): void {
     this.#socket.off('data', this.#onData);
     this.#socket.resume();
-    this.#sendAnswer({ type: 'refusal', reason });
+    this.#sendAnswer({ type: 'refusal', reason: this.#isOfOtherCluster ? 'cluster' : reason });
     this.#socket.end();
   }
 }

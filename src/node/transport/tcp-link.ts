@@ -10,7 +10,10 @@ import { TcpOutboundConnection } from './tcp-outbound-connection.ts';
 import type { Protection } from './tls.ts';
 
 const backoffMsMin = 20;
-const backoffMsMax = 1000;
+/** Short, because a node that comes back without its data waits for its old peers to dial it before it serves. */
+export const backoffMsMax = 200;
+/** A connection that ends sooner may have been refused. */
+const lastingMsMin = 1000;
 
 interface LinkHandlers {
   /** Called when an open connection has ended. */
@@ -118,7 +121,7 @@ export class TcpLink {
 
   /** Resets the reconnect backoff only after a long-lived connection: the peer may have refused a short one. */
   #handleLost(lastedMs: number): void {
-    if (lastedMs >= backoffMsMax) {
+    if (lastedMs >= lastingMsMin) {
       this.#backoffMs = backoffMsMin;
       this.#reportedReason = null;
       this.#attempts = 0;

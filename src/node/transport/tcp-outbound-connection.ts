@@ -38,6 +38,12 @@ export const refusals: Readonly<Record<RefusalReason, string>> = {
   secretMissing: 'it requires a secret; give this node the same -secret-file as the others',
   secretUnexpected: 'it has no secret; give it the same -secret-file as this node',
   secretMismatch: 'its secret differs; give all nodes the same -secret-file',
+  senderStore:
+    "it knows this node's id by another data folder, so this folder has been replaced; start the " +
+    'node on its current folder, or give it a new -id and an empty folder, and -join',
+  receiverStore:
+    'the node at its address runs on another data folder than that member; start it on its current ' +
+    'folder, or send LEAVE for it and let it join again',
 };
 const wrongProofReason = 'it does not know the secret; it may be an impostor';
 const notRaftPortReason = 'the port at its address is not a Raft port';

@@ -7,7 +7,7 @@
 import { once } from 'node:events';
 import type { Server, Socket } from 'node:net';
 import type { Address } from '../../core/control/index.ts';
-import type { NodeId } from '../../core/raft/index.ts';
+import type { NodeId, StoreClaim, StoreConflict } from '../../core/raft/index.ts';
 import { ByteWriter } from '../codec/index.ts';
 import { listen } from '../platform/index.ts';
 import { withLeanReads } from './lean-reads.ts';
@@ -38,18 +38,22 @@ export interface TcpTransportOptions extends Pick<Hello, 'tokenHash'> {
   readonly ruleSetMax: number;
   /** Returns the rule set that a peer must support in order to connect. */
   ruleSetMin(): number;
+  /** The id of this node's data. Null or absent without data, and in a thread. */
+  readonly storeId?: string | null;
+  /** Compares store ids with the membership. Absent while the node sends no Raft messages, and in a thread. */
+  readonly stores?: {
+    claimTo(peer: NodeId): StoreClaim;
+    conflictWith(peer: NodeId, claim: StoreClaim): StoreConflict | null;
+  };
 }
 
 export interface TcpHandlers extends TransportHandlers {
   /** Returns true if decoding a frame of this size would stall the node. It then calls `decode` later. */
   maybeDefer?(frameBytes: number, decode: () => void): boolean;
   /** Called when a peer that advertises its addresses has connected to this node. */
-  onPeerConnected?(
-    peer: NodeId,
-    addresses: AdvertisedAddresses,
-    claim: HistoryClaim,
-    ruleSetMax: number,
-  ): void;
+  onPeerConnected?(peer: NodeId, addresses: AdvertisedAddresses, hello: Hello): void;
+  /** Called when a node with Raft state takes this one for a member of another cluster, or for one with other data. */
+  onMistaken?(hello: Hello): void;
   /** Called when any peer has connected, with the hash of the token with which it logs in to the client port. */
   onPeerToken?(peer: NodeId, tokenHash: string): void;
   /** Called when an inbound connection that `onPeerConnected` reported has closed. */
@@ -138,6 +142,7 @@ export class TcpTransport implements Transport {
   #helloTo(to: NodeId): Hello {
     const { clusterId, id: from, advertisedAddresses, ruleSetMax, tokenHash } = this.#options;
     const claim = () => this.#options.historyClaim(to);
+    const { stores } = this.#options;
     return {
       ...{ clusterId, from, to, advertisedAddresses, ruleSetMax, tokenHash },
       get isBlank() {
@@ -145,6 +150,9 @@ export class TcpTransport implements Transport {
       },
       get isAwaitingClaim() {
         return claim().isAwaitingClaim;
+      },
+      get store() {
+        return stores?.claimTo(to);
       },
     };
   }
@@ -170,18 +178,28 @@ export class TcpTransport implements Transport {
   }
 
   #accept(socket: Socket): void {
-    const { id, clusterId, protection, ruleSetMin } = this.#options;
+    const { id, clusterId, protection, ruleSetMin, stores } = this.#options;
     const { secret } = protection;
+    const storeConflict = ({ from, store }: Hello) =>
+      stores && store ? stores.conflictWith(from, store) : null;
     new TcpInboundConnection(
       socket,
-      { id, clusterId, secret, ruleSetMin },
+      { id, clusterId, secret, ruleSetMin, storeConflict },
       {
+        onCalled: (hello) => this.#reportIfMistaken(hello),
         onAdmitted: (hello) => this.#admit(socket, hello),
         onTooOld: (peer) => this.#reportTooOld(peer),
         onMessage: (message) => this.#handlers.onMessage(message),
         maybeDefer: (bytes, decode) => this.#handlers.maybeDefer?.(bytes, decode) ?? false,
       },
     );
+  }
+
+  #reportIfMistaken(hello: Hello): void {
+    const { clusterId, storeId } = this.#options;
+    const expected = hello.store?.receiverStoreId ?? storeId;
+    const isMistaken = hello.clusterId !== clusterId || expected !== storeId;
+    if (isMistaken && !hello.isBlank) this.#handlers.onMistaken?.(hello);
   }
 
   /** Such a peer may accept this node's own connection, which then has no failure to report. */
@@ -193,7 +211,7 @@ export class TcpTransport implements Transport {
 
   /** Registers a peer's inbound connection, and closes any older connection, which the peer has abandoned. */
   #admit(socket: Socket, hello: ReceivedHello): void {
-    const { from, advertisedAddresses, isBlank, isAwaitingClaim, tokenHash } = hello;
+    const { from, advertisedAddresses, tokenHash } = hello;
     this.#pendingHandshakes.release(socket);
     this.#inboundSockets.get(from)?.destroy();
     this.#inboundSockets.set(from, socket);
@@ -204,12 +222,6 @@ export class TcpTransport implements Transport {
       if (advertisedAddresses) this.#handlers.onPeerDisconnected?.(from);
     });
     if (tokenHash) this.#handlers.onPeerToken?.(from, tokenHash);
-    if (advertisedAddresses)
-      this.#handlers.onPeerConnected?.(
-        from,
-        advertisedAddresses,
-        { isBlank, isAwaitingClaim },
-        hello.ruleSetMax,
-      );
+    if (advertisedAddresses) this.#handlers.onPeerConnected?.(from, advertisedAddresses, hello);
   }
 }

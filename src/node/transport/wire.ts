@@ -14,13 +14,15 @@ import {
   type Term,
 } from '../../core/raft/index.ts';
 import {
-  type ByteReader,
-  type ByteWriter,
+  ByteReader,
+  ByteWriter,
   damaged,
   readEntryRun,
   readLogBase,
+  readStoreIds,
   writeEntryRun,
   writeLogBase,
+  writeStoreIds,
 } from '../codec/index.ts';
 import type { PeerMessage } from './peer-message.ts';
 
@@ -232,31 +234,44 @@ const codecs: { readonly [T in Type]: Codec<T> } = {
 };
 
 /**
- * A message's optional field travels in a prefix: a LongTurn of term 0, which a node that lacks the field ignores.
- * Returns the number to send as its `forMs`, or 0 if the message needs no prefix.
+ * A message's optional field travels in a prefix: a message of term 0, which a node that lacks the field ignores. A
+ * LongTurn carries a number, and a PingReply carries bytes.
  */
-function prefixOf(message: PeerMessage): number {
+type Prefix = OfType<'LongTurn' | 'PingReply'>;
+
+function prefixOf(message: PeerMessage): Prefix | null {
+  const { from, to } = message;
+  const forMs = optionalNumberOf(message);
+  if (forMs > 0) return { type: 'LongTurn', from, to, term: noTerm, forMs };
+  if (message.type !== 'InstallSnapshot' || !message.snapshot.configuration.storeIds) return null;
+  const writer = new ByteWriter();
+  writeStoreIds(writer, message.snapshot);
+  return { type: 'PingReply', from, to, term: noTerm, voter: nodeId(writer.takeString()) };
+}
+
+function optionalNumberOf(message: PeerMessage): number {
   if (message.type === 'AppendEntries') return message.diskTest ?? 0;
   if (message.type === 'RequestVoteReply') return message.logTimeMs ?? 0;
   return message.type === 'AppendEntriesReply' && message.isTestingDisk ? 1 : 0;
 }
 
-function withPrefix(message: PeerMessage, prefix: number): PeerMessage {
-  if (message.type === 'AppendEntries') return { ...message, diskTest: prefix };
-  if (message.type === 'RequestVoteReply') return { ...message, logTimeMs: prefix };
+function isPrefix(message: PeerMessage): message is Prefix {
+  return message.term === noTerm && (message.type === 'LongTurn' || message.type === 'PingReply');
+}
+
+function withPrefix(message: PeerMessage, prefix: Prefix): PeerMessage {
+  if (prefix.type === 'PingReply') {
+    if (message.type !== 'InstallSnapshot') return message;
+    return { ...message, snapshot: readStoreIds(new ByteReader(prefix.voter), message.snapshot) };
+  }
+  if (message.type === 'AppendEntries') return { ...message, diskTest: prefix.forMs };
+  if (message.type === 'RequestVoteReply') return { ...message, logTimeMs: prefix.forMs };
   return message.type === 'AppendEntriesReply' ? { ...message, isTestingDisk: true } : message;
 }
 
 export function writeMessage(writer: ByteWriter, message: PeerMessage): void {
-  const forMs = prefixOf(message);
-  if (forMs > 0)
-    writeMessage(writer, {
-      type: 'LongTurn',
-      from: message.from,
-      to: message.to,
-      term: noTerm,
-      forMs,
-    });
+  const prefix = prefixOf(message);
+  if (prefix) writeMessage(writer, prefix);
   writer.uint8(typeNumbers[message.type]);
   writer.varint(message.term);
   const codec: AnyCodec = codecs[message.type];
@@ -277,8 +292,8 @@ export function readMessages(reader: ByteReader, from: NodeId, to: NodeId): Peer
   const messages: PeerMessage[] = [];
   while (!reader.isAtEnd) {
     const message = readMessage(reader, from, to);
-    const isPrefix = message.type === 'LongTurn' && message.term === noTerm && !reader.isAtEnd;
-    messages.push(isPrefix ? withPrefix(readMessage(reader, from, to), message.forMs) : message);
+    const hasNext = isPrefix(message) && !reader.isAtEnd;
+    messages.push(hasNext ? withPrefix(readMessage(reader, from, to), message) : message);
   }
   return messages;
 }

@@ -68,7 +68,7 @@ const addresses = fc.dictionary(fc.stringMatching(/^[a-zé-]+$/), fc.string(), {
   noNullPrototype: true,
 });
 const configuration = fc.record(
-  { voters: members, learners: members, addresses },
+  { voters: members, learners: members, addresses, storeIds: addresses },
   { ...plain, requiredKeys: ['voters', 'learners'] },
 );
 
@@ -115,11 +115,13 @@ const arbitraries: { readonly [T in PeerMessage['type']]: fc.Arbitrary<PeerMessa
     fc.record({ snapshotIndex: index, nextChunk: number }),
   ),
   TimeoutNow: message('TimeoutNow', fc.record({})),
-  // Exclude term 0. On the wire, a LongTurn of term 0 is not a message of its own, but carries extra fields for the
-  // next message.
+  // Exclude term 0. On the wire, a LongTurn or PingReply of term 0 is not a message of its own, but carries extra
+  // fields for the next message.
   LongTurn: message('LongTurn', fc.record({ forMs: fc.nat() })).filter(({ term }) => term > 0),
   Ping: message('Ping', fc.record({})),
-  PingReply: message('PingReply', fc.record({ voter: fc.constantFrom(sender, receiver) })),
+  PingReply: message('PingReply', fc.record({ voter: fc.constantFrom(sender, receiver) })).filter(
+    ({ term }) => term > 0,
+  ),
   Publish: message('Publish', fc.record({ isSharded: fc.boolean(), channel: data, text: data })),
   Digests: message(
     'Digests',

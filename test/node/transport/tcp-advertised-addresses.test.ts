@@ -41,8 +41,12 @@ class Listener extends Endpoint {
     this.changes.happened();
   }
 
-  onPeerConnected(peer: NodeId, where: AdvertisedAddresses, claim: HistoryClaim): void {
-    this.met.push([peer, where, claim]);
+  onPeerConnected(
+    peer: NodeId,
+    where: AdvertisedAddresses,
+    { isBlank, isAwaitingClaim }: HistoryClaim,
+  ): void {
+    this.met.push([peer, where, { isBlank, isAwaitingClaim }]);
   }
 }
 

@@ -251,9 +251,11 @@ test('the answers to a handshake keep the numbers that other releases know, and 
     'secretMissing',
     'secretUnexpected',
     'secretMismatch',
+    'senderStore',
+    'receiverStore',
   ] as const;
   for (const [number, reason] of reasons.entries())
     assert.deepEqual([...encodeHelloAnswer({ type: 'refusal', reason })], [3, number]);
-  for (const bytes of [[], [0, 0], [1, 0], [2, 0], [3], [3, 6], [3, 0, 0], [4]])
+  for (const bytes of [[], [0, 0], [1, 0], [2, 0], [3], [3, 8], [3, 0, 0], [4]])
     assert.throws(() => readHelloAnswer(Uint8Array.from(bytes)), { code: 'LETO_DATA_DAMAGED' });
 });

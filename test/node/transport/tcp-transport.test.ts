@@ -123,7 +123,7 @@ test('the transport keeps trying to connect until the peer starts listening', as
   assert.deepEqual(a.lost, [], 'a peer that was never connected cannot be lost');
 });
 
-test('the reconnect delay grows to at most 1 s when a peer keeps closing the connection', async (t) => {
+test('the reconnect delay grows to at most 200 ms when a peer keeps closing the connection', async (t) => {
   const delaysMs: number[] = [];
   const { setTimeout: realSetTimeout } = globalThis;
   mock.method(globalThis, 'setTimeout', (callback: () => void, delayMs: number) => {
@@ -144,7 +144,7 @@ test('the reconnect delay grows to at most 1 s when a peer keeps closing the con
   await changes.until(() => delaysMs.length >= 12);
   clearInterval(look);
   assert.ok((delaysMs[0] as number) <= 20);
-  assert.ok(delaysMs.slice(8, 12).every((delayMs) => delayMs >= 500 && delayMs <= 1000));
+  assert.ok(delaysMs.slice(8, 12).every((delayMs) => delayMs >= 100 && delayMs <= 200));
 });
 
 test('the send queue for a peer that does not read is bounded, and excess messages are dropped', async (t) => {

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { LogIndex, Term } from '../../../src/core/raft/index.ts';
 import { ByteWriter } from '../../../src/node/codec/index.ts';
 import { TcpTransport } from '../../../src/node/transport/index.ts';
 import { decodeHello, encodeHello } from '../../../src/node/transport/tcp-hello.ts';
@@ -24,18 +25,24 @@ function helloOf(version: number, ...added: number[]): Uint8Array {
   return writer.take();
 }
 
-test('a hello names protocol version 9, the rule set and the hash of a token', () => {
+test('a hello names protocol versions 9 to 10, the rule set, the hash of a token and the store', () => {
   const hello = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...hasHistory };
-  assert.deepEqual(encodeHello({ ...hello, ruleSetMax: 3 }, null), helloOf(9, 9, 3, 0));
-  const withToken = encodeHello({ ...hello, ruleSetMax: 3, tokenHash: 'abc' }, null);
-  assert.equal(decodeHello(withToken, clusterId, receiver).tokenHash, 'abc');
+  assert.deepEqual(encodeHello({ ...hello, ruleSetMax: 3 }, null), helloOf(9, 10, 3, 0, 0));
+  const store = {
+    storeId: 'a1',
+    receiverStoreId: 'b2',
+    lastLogIndex: 7 as LogIndex,
+    lastLogTerm: 2 as Term,
+  };
+  const full = { ...hello, ruleSetMax: 3, tokenHash: 'abc', store };
+  assert.deepEqual(decodeHello(encodeHello(full, null)), { ...full, wantsProof: false });
 });
 
-test('a hello is accepted only if its versions include 9', () => {
-  const ruleSetMaxIn = (hello: Uint8Array) => decodeHello(hello, clusterId, receiver).ruleSetMax;
+test('a hello is accepted only if its versions include 9 or 10', () => {
+  const ruleSetMaxIn = (hello: Uint8Array) => decodeHello(hello).ruleSetMax;
   assert.equal(ruleSetMaxIn(helloOf(6, 9, 7, 0)), 7);
-  assert.equal(ruleSetMaxIn(helloOf(9, 10, 2, 0, 99)), 2);
-  for (const hello of [helloOf(3), helloOf(6), helloOf(6, 8, 5), helloOf(10, 11, 2, 0)])
+  assert.equal(ruleSetMaxIn(helloOf(10, 11, 2, 0, 0, 99)), 2);
+  for (const hello of [helloOf(3), helloOf(6), helloOf(6, 8, 5), helloOf(11, 11, 2, 0, 0)])
     assert.throws(() => ruleSetMaxIn(hello), { reason: 'version' });
 });
 

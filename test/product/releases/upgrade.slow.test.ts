@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { LetoNodes, type LetoProcess } from '../../helpers/leto.ts';
+import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.ts';
 import { missingOn, WriteLoad } from '../../helpers/load.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
 import { TestClient } from '../../node/server/test-client.ts';
@@ -104,6 +104,35 @@ test('a rolling upgrade from 0.7.0 under load, with one rollback, loses no ackno
   await cluster.nodes.ready(...numbers);
   for (const number of numbers)
     assert.deepEqual(await missingOn(cluster.nodes.respPort(number), tally), []);
+});
+
+test('members from 0.7.0 get their store ids recorded as they are upgraded, which does not disturb the old nodes', async (t) => {
+  const cluster = await MixedCluster.start(t, release070);
+  const { nodes } = cluster;
+  const recordedOn = async (number: number) => {
+    const status = (await nodes.ask(number, 'raft', 'status')) as unknown[];
+    const pairs = status[status.indexOf('storeIds') + 1] as string[];
+    return pairs
+      .filter((_, at) => at % 2 === 0)
+      .sort()
+      .join();
+  };
+  for (const number of [2, 3]) await cluster.replace(number, 'new');
+  await cluster.lead(3);
+  await until(async () => (await recordedOn(2)) === 'id2,id3');
+
+  // The log must be too long to keep, so that the old node needs a snapshot with the records.
+  await cluster.stop(1);
+  for (let count = 0; count < 12; count += 1)
+    await nodes.command(3, 'set', 'k', 'v'.repeat(2 ** 20));
+  for (const number of [2, 3]) assert.equal(await nodes.ask(number, 'snapshot'), 'OK');
+  await cluster.run(1, 'old', '-debug').waitForLog(/snapshotInstalled/);
+  await cluster.replace(2, 'old');
+  await cluster.replace(2, 'new');
+
+  await cluster.replace(1, 'new');
+  for (const number of numbers)
+    await until(async () => (await recordedOn(number)) === 'id1,id2,id3');
 });
 
 for (const [release, commit] of [

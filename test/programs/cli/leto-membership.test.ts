@@ -67,6 +67,14 @@ const cases: readonly Case[] = [
     says: /^n2 has left .*JOIN 127.0.0.1:7 n2 .*$/,
   },
   {
+    title: 'a replaced node says so once, and does not finish the join of its successor',
+    standing: 'joining',
+    mayJoin: true,
+    statuses: [{ ...asLearner, storeIds: { n2: 'other' } }],
+    requests: Array(4).fill('status'),
+    says: /^n2 has been replaced .*$/,
+  },
+  {
     title: 'a node finishes a join that the cluster has not seen',
     standing: 'joining',
     mayJoin: true,
@@ -143,6 +151,7 @@ for (const { title, standing, mayJoin = false, seconds = 4, ...given } of cases)
       id: n2,
       raft: { host: '127.0.0.1', port: 7 },
       clusterId: 'c1',
+      storeId: 's2',
       standing,
       mayJoin,
       members: () => [member],

@@ -17,7 +17,7 @@ import { newProgress } from '../progress.ts';
 import { appendToOwnLog, sendCommitIndex } from '../replication.ts';
 import { becomeFollower } from '../roles.ts';
 import type { Leadership, RaftState } from '../state.ts';
-import type { AddressesById, Configuration, LogIndex, NodeId } from '../types.ts';
+import type { AddressesById, Configuration, LogIndex, NodeId, StoreIdsById } from '../types.ts';
 import { startRound } from './read-index.ts';
 import { bestTransferTarget, sendTimeoutNow } from './transfer.ts';
 
@@ -92,19 +92,33 @@ function beginProgress(
  * configuration change it must wait until the previous one is committed.
  */
 export function proposeAddresses(state: RaftState, moved: AddressesById): ProposeChangeResult {
+  return proposeDetails(state, 'addresses', moved);
+}
+
+/** As `proposeAddresses`, for members' store ids. */
+export function proposeStoreIds(state: RaftState, storeIds: StoreIdsById): ProposeChangeResult {
+  return proposeDetails(state, 'storeIds', storeIds);
+}
+
+function proposeDetails(
+  state: RaftState,
+  field: 'addresses' | 'storeIds',
+  changed: AddressesById | StoreIdsById,
+): ProposeChangeResult {
   const { leadership, log } = state;
   if (!leadership) return { refusal: 'notLeader' };
   const notReady = refusalOfAll(state, leadership);
   if (notReady) return { refusal: notReady };
   maybeFinishChange(state);
   const before = log.configuration;
-  const ids = Object.keys(moved) as NodeId[];
+  const ids = Object.keys(changed) as NodeId[];
   if (ids.some((id) => !isMember(before, id))) return { refusal: 'notMember' };
-  if (ids.every((id) => before.addresses?.[id] === moved[id]))
+  if (ids.every((id) => before[field]?.[id] === changed[id]))
     return { index: log.configurationIndex };
-  const addresses = { ...before.addresses, ...moved };
-  if (ids.some((id) => sharesAddress(addresses, id))) return { refusal: 'addressTaken' };
-  const data = encodeConfiguration({ ...before, addresses });
+  const details = { ...before[field], ...changed };
+  if (field === 'addresses' && ids.some((id) => sharesAddress(details, id)))
+    return { refusal: 'addressTaken' };
+  const data = encodeConfiguration({ ...before, [field]: details });
   return { index: appendToOwnLog(state, 'configuration', data) };
 }
 
@@ -164,8 +178,14 @@ function configurationAfter(before: Configuration, change: MembershipChange): Co
       return isVoter(before, id) ? null : { ...before, voters: [...voters, id], learners };
     case 'remove': {
       if (!isMember(before, id)) return null;
-      const { [id]: _, ...addresses } = before.addresses ?? {};
-      return before.addresses ? { voters, learners, addresses } : { voters, learners };
+      const { [id]: _address, ...addresses } = before.addresses ?? {};
+      const { [id]: _storeId, ...storeIds } = before.storeIds ?? {};
+      return {
+        voters,
+        learners,
+        ...(before.addresses && { addresses }),
+        ...(before.storeIds && { storeIds }),
+      };
     }
     default:
       return unreachable(change);

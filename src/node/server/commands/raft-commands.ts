@@ -200,16 +200,21 @@ function showProblem(problem: HealthProblem | null) {
 }
 
 /**
- * Returns the RAFT STATUS fields `clusterId`, `raftAddress` (this node's) and `addresses` (all members'). The clusterId
+ * Returns the RAFT STATUS fields `clusterId`, `raftAddress` (this node's), `addresses` and `storeIds`. The clusterId
  * grants access to the Raft port, so they are returned only if the Raft configuration lists addresses. Such a cluster
  * admits nodes by JOIN, which reveals the clusterId anyway.
  */
 function showClusterIdAndAddresses({ replica, settings }: CommandContext['node']) {
-  const { addresses } = replica.raftState.configuration;
+  const { addresses, storeIds = {} } = replica.raftState.configuration;
   if (!addresses) return null;
   const { clusterId, advertised } = settings;
   const raftAddress = advertised ? formatAddress(advertised.raft) : nullReply;
-  return { clusterId, raftAddress, addresses: fieldsReply(addresses) };
+  return {
+    clusterId,
+    raftAddress,
+    addresses: fieldsReply(addresses),
+    storeIds: fieldsReply(storeIds),
+  };
 }
 
 /** RAFT LOG [from to]: returns entries as index, term, command, state. */

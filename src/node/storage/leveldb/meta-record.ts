@@ -18,6 +18,7 @@ import { dataOfNewerVersion } from '../data-errors.ts';
 import { firstStart, type LogStart, readLogStart, writeLogStart } from '../log/log-start.ts';
 import type { Slot } from './database.ts';
 import { formatVersion } from './format-version.ts';
+import { readMetaStoreIds, writeMetaStoreIds } from './meta-store-ids.ts';
 
 const checksumBytes = 4;
 
@@ -72,6 +73,7 @@ export function encodeMeta(writer: ByteWriter, meta: MetaRecord): Uint8Array {
   writeSnapshot(writer, meta.snapshot);
   writeLogBase(writer, meta.base);
   writeLogStart(writer, meta.start);
+  writeMetaStoreIds(writer, [meta.snapshot.lastIncluded, meta.base]);
   writer.uint32(crc32c(writer.peek()));
   return writer.take();
 }
@@ -84,13 +86,16 @@ export function decodeMeta(location: string, bytes: Uint8Array): MetaRecord {
   const reader = openMeta(bytes);
   const found = reader.uint8();
   if (found !== formatVersion) throw dataOfNewerVersion(location, found, formatVersion);
-  return {
+  const meta = {
     storeId: readText(reader),
     batches: reader.varint(),
     snapshot: readSnapshot(reader),
     base: readLogBase(reader),
     start: readLogStart(reader),
   };
+  const bases = [meta.snapshot.lastIncluded, meta.base] as const;
+  const [lastIncluded, base] = readMetaStoreIds(location, reader, bases);
+  return { ...meta, snapshot: { ...meta.snapshot, lastIncluded }, base };
 }
 
 /**
@@ -99,7 +104,7 @@ export function decodeMeta(location: string, bytes: Uint8Array): MetaRecord {
  */
 export function openMeta(bytes: Uint8Array): ByteReader {
   if (!isWhole(bytes)) throw damaged('the checksum of its meta record is wrong');
-  return new ByteReader(bytes);
+  return new ByteReader(bytes.subarray(0, -checksumBytes));
 }
 
 /**

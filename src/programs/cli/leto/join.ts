@@ -114,6 +114,7 @@ export interface MemberStatus {
   /** The voters and the learners. */
   readonly members: readonly string[];
   readonly addresses: ReadonlyMap<string, string>;
+  readonly storeIds: ReadonlyMap<string, string>;
   readonly term: number;
   readonly lastLogIndex: number;
   readonly commitIndex: number;
@@ -134,13 +135,15 @@ export async function askForStatus(
   if (reply.type === 'error') return { retryReason: reply.text };
   const status = fieldsIn(reply);
   const voters = textsIn(status.get('voters'));
-  const addresses = [...fieldsIn(status.get('addresses'))];
+  const byMember = (field: string) =>
+    new Map([...fieldsIn(status.get(field))].map(([id, text]) => [id, textsIn(text).join()]));
   return {
     result: {
       clusterId: textsIn(status.get('clusterId'))[0] ?? null,
       voters,
       members: [...voters, ...textsIn(status.get('learners'))],
-      addresses: new Map(addresses.map(([id, address]) => [id, textsIn(address).join()])),
+      addresses: byMember('addresses'),
+      storeIds: byMember('storeIds'),
       term: integerIn(status.get('term')),
       lastLogIndex: integerIn(status.get('lastLogIndex')),
       commitIndex: integerIn(status.get('commitIndex')),

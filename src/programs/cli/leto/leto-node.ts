@@ -7,7 +7,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
 import { MessageChannel } from 'node:worker_threads';
-import { LetoError } from '../../../core/base/index.ts';
+import { assertPresent, LetoError } from '../../../core/base/index.ts';
 import {
   type Address,
   ClusterClock,
@@ -25,12 +25,14 @@ import {
   type Node,
   realNowMs,
   startNode,
+  storeIdIn,
   untilAllAreBlank,
   untilConversionIsSafe,
 } from '../../../node/runtime/index.ts';
 import { diskWorker } from '../own-files.ts';
 import type { Closable } from '../shell/process-shutdown.ts';
 import { setV8Flags } from '../shell/v8-flags.ts';
+import { Founder } from './founder.ts';
 import {
   askForAddresses,
   askForCluster,
@@ -72,6 +74,8 @@ export class LetoNode implements Closable {
   readonly #joinDeadlineMs = performance.now() + joinMsMax;
   #disk: DiskHandle | null = null;
   #node: Node | null = null;
+  #storeId = '';
+  #founder: Founder | null = null;
   #ports: NodePorts | null = null;
   #report: NodeReport | null = null;
   #membership: OwnMembership | null = null;
@@ -146,6 +150,7 @@ export class LetoNode implements Closable {
       signal: this.#signal,
       notice: (text) => this.#log.notice(text),
     });
+    this.#founder = await Founder.beforeStart(this.#plan, clusterId, this.#signal);
     this.#signal.throwIfAborted();
     const node = await this.#serve(clusterId);
     void this.#keepFindingMembers(node, clusterId);
@@ -159,6 +164,7 @@ export class LetoNode implements Closable {
     await this.#started.catch(() => {});
     if (this.#node) await this.#handOver(this.#node);
     await this.#node?.stop();
+    await this.#founder?.written;
     await this.#disk?.close();
     // After a refused join, delete the unused data: it records a node id and a cluster id that may be wrong.
     // A failed disk may mean that other data has replaced it.
@@ -275,6 +281,8 @@ export class LetoNode implements Closable {
     await disk.opened;
     setV8Flags();
     try {
+      this.#storeId = assertPresent(await storeIdIn(folder), 'open data has no identity');
+      await this.#founder?.dataOpened();
       const { protection } = this.#plan;
       this.#node = await this.#startNode(disk, clusterId);
       // A reload during the start found no node to pass its settings to.
@@ -298,10 +306,18 @@ export class LetoNode implements Closable {
       post: (message) => this.#handleNodeMessage(message),
       onDiskFailed: (error) => this.crash(error),
       observer: this.#log,
+      storeId: this.#storeId,
+      onOldPeer: (error) => this.#stopIfFounder(error),
       onOpen: (when) => this.#checkOpenPorts(when),
       clock: ClusterClock.create(1, realNowMs),
       http: await loadHttp(settings),
     });
+  }
+
+  #stopIfFounder(error: LetoError): void {
+    if (!this.#founder || this.#closing.signal.aborted) return;
+    this.#founder.dispute();
+    this.crash(error);
   }
 
   /**
@@ -357,6 +373,7 @@ export class LetoNode implements Closable {
       id,
       raft: advertised.raft,
       clusterId,
+      storeId: this.#storeId,
       standing: isVoter ? 'voter' : 'joining',
       mayJoin: join !== null && !hasJoined && (isUnfinished || this.#namedCluster !== null),
       members: () => this.#knownEndpoints(node),

@@ -33,13 +33,14 @@ const checkIntervalMs = 1000;
 const quietChecksMax = 5;
 
 /** What the cluster last said of this node or, before it has answered, what the node's log suggests. */
-type Standing = 'joining' | 'voter' | 'left';
+type Standing = 'joining' | 'voter' | 'left' | 'replaced';
 
 interface MembershipOptions {
   readonly id: NodeId;
   readonly raft: Address;
   readonly clusterId: string;
-  readonly standing: Exclude<Standing, 'left'>;
+  readonly storeId: string;
+  readonly standing: 'joining' | 'voter';
   /** True if the node is to join in case the cluster does not list it at this start. */
   readonly mayJoin: boolean;
   /** Returns the members to ask, in order. */
@@ -126,7 +127,8 @@ export class OwnMembership {
   }
 
   async #actOn(status: MemberStatus, member: MemberEndpoint, ownIndex: number | null) {
-    const { id } = this.#options;
+    const { id, storeId } = this.#options;
+    if ((status.storeIds.get(id) ?? storeId) !== storeId) return this.#become('replaced');
     if (status.voters.includes(id)) return this.#become('voter');
     const isLearner = status.members.includes(id);
     if (!isLearner && !this.#mayJoin) {
@@ -174,6 +176,11 @@ export class OwnMembership {
     this.#standing = standing;
     const { id, raft, notice } = this.#options;
     if (standing === 'voter') notice(`${id} has joined the cluster`);
+    if (standing === 'replaced')
+      notice(
+        `${id} has been replaced by a node with another data folder, so its peers refuse it; stop it, and start ` +
+          `${id} on its current folder, or give this node a new -id and an empty folder`,
+      );
     if (standing !== 'left') return;
     notice(
       `${id} has left the cluster: it keeps running but receives no new entries; ` +
