@@ -4,12 +4,13 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { isVoter, peersOf } from './configuration.ts';
+import { peersOf } from './configuration.ts';
 import { leaderHeardAtMs, majorityContactMs } from './extensions/contact.ts';
 import { keepTermVotes, mustUsePreVote } from './extensions/late-votes.ts';
 import { endLongTurn } from './extensions/long-turn.ts';
 import { startRound } from './extensions/read-index.ts';
 import { isVoteDelayed } from './extensions/slow-disk.ts';
+import { isBlankJoiner, isOwnVoter } from './extensions/store-ids.ts';
 import { mayTakeOver } from './extensions/transfer.ts';
 import type {
   Message,
@@ -51,10 +52,10 @@ export function handleElectionTimeout(state: RaftState, reason: CampaignReason):
  * entry, and then no other node can be elected (4.2.2, Figure 4.6). Only the latest configuration change can be
  * uncommitted, because changes are made one at a time.
  */
-function mayCampaign({ id, configuration, log, commitIndex }: RaftState): boolean {
-  if (isVoter(configuration, id)) return true;
-  const { previousConfiguration: previous, configurationIndex } = log;
-  return previous !== null && configurationIndex > commitIndex && isVoter(previous, id);
+function mayCampaign(state: RaftState): boolean {
+  if (isOwnVoter(state, state.configuration)) return true;
+  const { previousConfiguration: previous, configurationIndex } = state.log;
+  return previous !== null && configurationIndex > state.commitIndex && isOwnVoter(state, previous);
 }
 
 /** Starts an election immediately and without PreVote, because the leader requested it (3.10). */
@@ -194,6 +195,7 @@ export function handlePreVote(state: RaftState, message: PreVote): void {
 
 /** Grants one vote per term, to the first candidate whose log is at least as up to date (3.4, 3.6.1). */
 export function handleRequestVote(state: RaftState, message: RequestVote): void {
+  if (isBlankJoiner(state)) return;
   const { from: candidate } = message;
   const reason = voteRefusal(state, message);
   if (reason) state.events.push({ type: 'voteRefused', term: message.term, candidate, reason });

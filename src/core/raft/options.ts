@@ -9,6 +9,8 @@ import type { NodeId } from './types.ts';
 /** The settings of one node. They are fixed until the node restarts, and nodes may differ. */
 export interface RaftOptions {
   readonly id: NodeId;
+  /** @internal Identifies this node's disk, where an id may be used again with another one (extensions/store-ids.ts). */
+  readonly storeId?: string;
   /** Each election timeout is drawn again from [min, max) (3.4). */
   readonly electionTimeoutMsMin: number;
   readonly electionTimeoutMsMax: number;

@@ -30,7 +30,7 @@ export type Input =
   | { readonly type: 'peerLost'; readonly peer: NodeId }
   /** `ruleSetMax` is the newest version of the command limits that `peer` supports. */
   | { readonly type: 'peerRuleSet'; readonly peer: NodeId; readonly ruleSetMax: number }
-  /** Reports the store id of a node (possibly this one), which the leader records; null when it disconnects. */
-  | { readonly type: 'nodeStore'; readonly node: NodeId; readonly storeId: string | null }
+  /** Reports a peer's store id, which the leader records; null when it disconnects. */
+  | { readonly type: 'peerStore'; readonly peer: NodeId; readonly storeId: string | null }
   /** Reports the `host:port` at which a node (possibly this one) listens for peers; null when it no longer does. */
   | { readonly type: 'nodeAddress'; readonly node: NodeId; readonly address: string | null };

@@ -12,6 +12,7 @@ export class MemberStores {
 
   constructor(raft: Raft) {
     this.#raft = raft;
+    this.announce(raft.state.id, raft.state.options.storeId ?? null);
   }
 
   /** Pass null when the node disconnects, or connects without a store id. */

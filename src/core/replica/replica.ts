@@ -244,8 +244,8 @@ export class Replica {
       case 'nodeAddress':
         this.#memberAddresses.announce(input.node, input.address);
         break;
-      case 'nodeStore':
-        this.#memberStores.announce(input.node, input.storeId);
+      case 'peerStore':
+        this.#memberStores.announce(input.peer, input.storeId);
         break;
       case 'peerRuleSet':
         this.#ruleSets.announce(input.peer, input.ruleSetMax);

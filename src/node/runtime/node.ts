@@ -85,7 +85,7 @@ interface NodeOptions {
   readonly onDiskFailed: (error: LetoError) => void;
   readonly observer?: NodeObserver;
   readonly onOpen?: AccessHandlers['onOpen'];
-  /** The id of a standalone node's data, by which its peers tell it from an earlier member with its id. */
+  /** The id of a standalone node's data. A thread needs none, because its supervisor never uses a node's id twice. */
   readonly storeId?: string;
   /** Called with the error to stop with, should this node have founded its cluster by mistake (founder.ts). */
   readonly onOldPeer?: (error: LetoError) => void;
@@ -141,7 +141,6 @@ export class Node {
   readonly #idleCollector = new IdleCollector();
   /** Null in a cluster of threads, whose nodes all run the same version. */
   readonly #heard: HeardRuleSets | null;
-  readonly #storeId: string | null;
   readonly #onOldPeer: NodeOptions['onOldPeer'];
   #network: PeerNetwork | null = null;
   #ports: NodePorts = { respPort: 0, raftPort: null, httpPort: null };
@@ -157,11 +156,10 @@ export class Node {
     this.#disk = disk;
     this.#post = post;
     this.#clock = clock;
-    this.#storeId = options.storeId ?? null;
     this.#onOldPeer = options.onOldPeer;
     this.#heard = settings.advertised && new HeardRuleSets(settings.dataDir);
     this.#replica = new Replica(
-      toReplicaOptions(settings),
+      toReplicaOptions(settings, options.storeId),
       recovered.durable,
       this.#clock.nowMs,
       recovered.machine,
@@ -279,7 +277,8 @@ export class Node {
     this.#rowWriter?.write(this.#replica.raftState);
     this.#driver.start(this.#disk.clockMark);
     const { id, advertised } = this.#settings;
-    if (advertised) this.#announce(id, advertised.raft, this.#storeId);
+    if (advertised)
+      this.#driver.push({ type: 'nodeAddress', node: id, address: formatAddress(advertised.raft) });
     this.#post({ type: 'running', ...this.#ports });
     this.#telemetry.start();
     this.#accessReports.passwordRead();
@@ -311,23 +310,18 @@ export class Node {
         this.#driver.push({ type: 'peerLost', peer });
       },
       onPeerHello: (peer, hello) => this.#handleHello(peer, hello),
-      storeId: this.#storeId,
       onOldPeer: (hello) => this.#onOldPeer?.(oldPeerError(this.#settings, hello, true)),
     });
   }
 
   #handleHello(peer: NodeId, hello: Hello | null): void {
     this.#network?.checkHealthSoon();
-    this.#announce(peer, hello?.advertisedAddresses?.raft ?? null, hello?.store?.storeId ?? null);
+    const raft = hello?.advertisedAddresses?.raft ?? null;
+    this.#driver.push({ type: 'nodeAddress', node: peer, address: raft && formatAddress(raft) });
+    this.#driver.push({ type: 'peerStore', peer, storeId: hello?.store?.storeId ?? null });
     if (!hello) return;
     this.#heard?.note(peer, hello.ruleSetMax);
     this.#driver.push({ type: 'peerRuleSet', peer, ruleSetMax: hello.ruleSetMax });
-  }
-
-  /** Tells the replica what a leader records about a member. */
-  #announce(node: NodeId, raft: Address | null, storeId: string | null): void {
-    this.#driver.push({ type: 'nodeAddress', node, address: raft && formatAddress(raft) });
-    this.#driver.push({ type: 'nodeStore', node, storeId });
   }
 
   /** The addresses at which the members, including this node, are known to serve clients. */
@@ -538,13 +532,14 @@ export class Node {
   }
 }
 
-function toReplicaOptions(settings: NodeSettings): ReplicaOptions {
+function toReplicaOptions(settings: NodeSettings, storeId: string | undefined): ReplicaOptions {
   const { id, prngSeed, maxMemoryBytes } = settings;
   const { preVote, checkQuorum, fastFailover, campaignsFirst } = settings;
   const { electionTimeoutMsMin, electionTimeoutMsMax, heartbeatIntervalMs } = settings;
   return {
     ...defaultReplicaOptions,
     id,
+    ...(storeId !== undefined && { storeId }),
     prngSeed,
     electionTimeoutMsMin,
     electionTimeoutMsMax,

@@ -64,8 +64,6 @@ interface PeerNetworkOptions {
   onPeerLost(peer: NodeId): void;
   /** Called when a peer that advertises its addresses connects, and with null when it disconnects. */
   onPeerHello(peer: NodeId, hello: Hello | null): void;
-  /** Null in a thread: its supervisor never uses an id twice. */
-  readonly storeId: string | null;
   /** Called when a peer shows that this node's id and address belong to a cluster that its data does not know. */
   onOldPeer(hello: Hello): void;
 }
@@ -173,7 +171,7 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
   const ruleSet = () => replica.machine.keyspace.rules.number;
   const tcpOptions = toTcpOptions(settings, clientPorts, historyClaim, ruleSet);
   const tcp = await TcpTransport.listen(
-    { ...tcpOptions, ...storeOptions(options), tokenHash: peers.tokenHash },
+    { ...tcpOptions, ...storeOptions(replica), tokenHash: peers.tokenHash },
     handlers,
   );
   links = new MemberLinks(settings.id, tcp, clientAddresses);
@@ -195,16 +193,12 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
   };
 }
 
-function storeOptions({
-  replica: { raftState },
-  storeId,
-}: PeerNetworkOptions): Pick<TcpTransportOptions, 'storeId' | 'stores'> {
-  if (storeId === null) return {};
+function storeOptions({ raftState }: Replica): Pick<TcpTransportOptions, 'storeId' | 'stores'> {
   return {
-    storeId,
+    storeId: raftState.options.storeId ?? null,
     stores: {
-      claimTo: (peer) => storeClaim(raftState, storeId, peer),
-      conflictWith: (peer, claim) => storeConflict(raftState, storeId, peer, claim),
+      claimTo: (peer) => storeClaim(raftState, peer),
+      conflictWith: (peer, claim, grantsVote) => storeConflict(raftState, peer, claim, grantsVote),
     },
   };
 }

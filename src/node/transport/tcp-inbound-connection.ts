@@ -23,7 +23,7 @@ interface LocalIdentity extends Pick<Protection, 'secret'> {
   readonly clusterId: string;
   /** Returns the rule set (version of the state machine's limits and costs) that a peer must support. */
   ruleSetMin(): number;
-  storeConflict(hello: ReceivedHello): StoreConflict | null;
+  storeConflict(hello: ReceivedHello, grantsVote: boolean): StoreConflict | null;
 }
 
 interface InboundHandlers {
@@ -116,11 +116,11 @@ export class TcpInboundConnection {
   #checkCaller(hello: ReceivedHello): void {
     this.#handlers.onCalled(hello);
     if (this.#isOfOtherCluster) throw new Refusal('cluster', 'a node of another cluster');
-    this.#checkStores(hello);
+    this.#checkStores(hello, false);
   }
 
-  #checkStores(hello: ReceivedHello): void {
-    const conflict = this.#local.storeConflict(hello);
+  #checkStores(hello: ReceivedHello, grantsVote: boolean): void {
+    const conflict = this.#local.storeConflict(hello, grantsVote);
     if (conflict) throw new Refusal(conflict, 'a node that disagrees on a data folder');
   }
 
@@ -130,10 +130,11 @@ export class TcpInboundConnection {
       // Check again on every frame. While a connected peer is not a member, the cluster may upgrade to state machine
       // rules that the peer does not support, or give its id to another node.
       this.#checkRuleSet(hello);
-      this.#checkStores(hello);
       const reader = new ByteReader(seal?.open(frame) ?? frame);
-      for (const message of readMessages(reader, hello.from, this.#local.id))
+      for (const message of readMessages(reader, hello.from, this.#local.id)) {
+        this.#checkStores(hello, message.type === 'RequestVoteReply' && message.voteGranted);
         this.#messages.push(message);
+      }
     };
     this.#sendAnswer({ type: 'pulse' });
     const pulse = setInterval(() => this.#pulse(), pulseIntervalMs);

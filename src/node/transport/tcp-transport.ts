@@ -40,10 +40,10 @@ export interface TcpTransportOptions extends Pick<Hello, 'tokenHash'> {
   ruleSetMin(): number;
   /** The id of this node's data. Null or absent without data, and in a thread. */
   readonly storeId?: string | null;
-  /** Compares store ids with the membership. Absent while the node sends no Raft messages, and in a thread. */
+  /** Compares store ids with the membership. Absent while the node sends no Raft messages. */
   readonly stores?: {
-    claimTo(peer: NodeId): StoreClaim;
-    conflictWith(peer: NodeId, claim: StoreClaim): StoreConflict | null;
+    claimTo(peer: NodeId): StoreClaim | undefined;
+    conflictWith(peer: NodeId, claim: StoreClaim, grantsVote: boolean): StoreConflict | null;
   };
 }
 
@@ -180,8 +180,8 @@ export class TcpTransport implements Transport {
   #accept(socket: Socket): void {
     const { id, clusterId, protection, ruleSetMin, stores } = this.#options;
     const { secret } = protection;
-    const storeConflict = ({ from, store }: Hello) =>
-      stores && store ? stores.conflictWith(from, store) : null;
+    const storeConflict = ({ from, store }: Hello, grantsVote: boolean) =>
+      stores && store ? stores.conflictWith(from, store, grantsVote) : null;
     new TcpInboundConnection(
       socket,
       { id, clusterId, secret, ruleSetMin, storeConflict },

@@ -75,10 +75,10 @@ export class ReusedIds {
   }
 
   #start(store: Store): void {
-    const options = { ...defaultRaftOptions, id: store.id, prngSeed: this.#prng.below(2 ** 30) };
+    const { id, storeId } = store;
+    const options = { ...defaultRaftOptions, id, storeId, prngSeed: this.#prng.below(2 ** 30) };
     const raft = new Raft(options, store.disk.load(), this.#nowMs);
     store.run = { raft, stores: new MemberStores(raft), inbound: new Map() };
-    store.run.stores.announce(store.id, store.storeId);
   }
 
   #pick<T>(items: readonly T[]): T | undefined {
@@ -135,8 +135,9 @@ export class ReusedIds {
     const isOpen = open?.from === sender.run;
     const claim = isOpen
       ? open.claim
-      : storeClaim(sender.run.raft.state, sender.storeId, receiver.id);
-    if (this.#check(raft.state, receiver.storeId, sender.id, claim)) {
+      : (storeClaim(sender.run.raft.state, receiver.id) as StoreClaim);
+    const grantsVote = message.type === 'RequestVoteReply' && message.voteGranted;
+    if (this.#check(raft.state, sender.id, claim, grantsVote)) {
       this.refusals += 1;
       if (isOpen) inbound.delete(sender.id);
       return;

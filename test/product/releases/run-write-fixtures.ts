@@ -86,6 +86,7 @@ const recipes: Record<string, Record<string, Recipe>> = {
   },
   '36c600c': { 'snapshot-12': { features: [...untilUsers, 'owners'], hasBackup: true } },
   '2579a94': { 'snapshot-13': { features: allFeatures, hasBackup: true } },
+  '62227a6': { 'store-ids': { features: basics, nodes: 'leto' } },
 };
 
 /** The operations that differ between `leto` and `leto-cluster`. */

@@ -5,64 +5,63 @@
  * Section numbers: Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014).
  */
 
-import { storeIdOf } from '../configuration.ts';
+import { isVoter, storeIdOf } from '../configuration.ts';
 import type { RaftState } from '../state.ts';
-import { beforeLog, type LogIndex, type NodeId, noTerm, type Term } from '../types.ts';
-
-interface LogEnd {
-  readonly lastLogIndex: LogIndex;
-  readonly lastLogTerm: Term;
-}
+import type { Configuration, LogIndex, NodeId, Term } from '../types.ts';
 
 /** What a node tells a peer when it connects. */
-export interface StoreClaim extends LogEnd {
+export interface StoreClaim {
   readonly storeId: string;
   /** The receiver's store id in the sender's configuration, or null if that records none. */
   readonly receiverStoreId: string | null;
+  readonly lastLogIndex: LogIndex;
+  readonly lastLogTerm: Term;
 }
 
 /** The end of a connection that is not the member whose id it has. */
 export type StoreConflict = 'senderStore' | 'receiverStore';
 
-type Known = Pick<RaftState, 'id' | 'log' | 'configuration'>;
-
-export function storeClaim(state: Known, storeId: string, to: NodeId): StoreClaim {
-  const receiverStoreId = storeIdOf(state.configuration, to);
-  return { storeId, receiverStoreId, ...ownLogEnd(state, storeId) };
+/** A replaced node may still receive the log, and must not take its successor's place in it. */
+export function isOwnVoter({ id, options }: RaftState, configuration: Configuration): boolean {
+  return isVoter(configuration, id) && !differs(storeIdOf(configuration, id), options.storeId);
 }
 
 /**
- * Returns why a node must ignore `from`, or null. A record does not count against a node whose log is ahead: it may have
- * replaced the recorded member since, and lead by now. Its votes cannot be miscounted, because it grants none to a log
- * that is behind (3.6.1). A replaced member is never ahead of a log that records its successor, because its removal was
- * committed first.
+ * True until a joining node has received a configuration. A candidate that asks for its vote has mistaken it for an earlier
+ * member, and may be too old to have that member's record.
+ */
+export function isBlankJoiner({ options, configuration }: RaftState): boolean {
+  return options.storeId !== undefined && configuration.voters.length === 0;
+}
+
+/** Returns undefined for a node without a store id. */
+export function storeClaim(state: RaftState, to: NodeId): StoreClaim | undefined {
+  const { options, configuration, log } = state;
+  if (options.storeId === undefined) return undefined;
+  return {
+    storeId: options.storeId,
+    receiverStoreId: storeIdOf(configuration, to),
+    lastLogIndex: log.lastIndex,
+    lastLogTerm: log.lastTerm,
+  };
+}
+
+/**
+ * Returns why a node must ignore what `from` sends, or null. A record does not count against a node whose log is ahead:
+ * that node may have replaced the recorded member since, and lead by now. Its vote is never taken for that member's.
  */
 export function storeConflict(
-  state: Known,
-  storeId: string,
+  { options, configuration, log }: RaftState,
   from: NodeId,
   claim: StoreClaim,
+  grantsVote: boolean,
 ): StoreConflict | null {
-  if (differs(storeIdOf(state.configuration, from), claim.storeId)) {
-    const { lastIndex: lastLogIndex, lastTerm: lastLogTerm } = state.log;
-    if (!isAhead(claim, { lastLogIndex, lastLogTerm })) return 'senderStore';
-  }
-  const isOther = differs(claim.receiverStoreId, storeId);
-  return isOther && !isAhead(ownLogEnd(state, storeId), claim) ? 'receiverStore' : null;
+  const lead = claim.lastLogTerm - log.lastTerm || claim.lastLogIndex - log.lastIndex;
+  if (differs(storeIdOf(configuration, from), claim.storeId) && (lead <= 0 || grantsVote))
+    return 'senderStore';
+  return differs(claim.receiverStoreId, options.storeId) && lead >= 0 ? 'receiverStore' : null;
 }
 
-/** A node whose own log gives its id to another store cannot back its claim with that log. */
-function ownLogEnd({ id, log, configuration }: Known, storeId: string): LogEnd {
-  if (differs(storeIdOf(configuration, id), storeId))
-    return { lastLogIndex: beforeLog, lastLogTerm: noTerm };
-  return { lastLogIndex: log.lastIndex, lastLogTerm: log.lastTerm };
-}
-
-function differs(recorded: string | null, storeId: string): boolean {
+function differs(recorded: string | null, storeId: string | undefined): boolean {
   return recorded !== null && recorded !== storeId;
-}
-
-function isAhead(one: LogEnd, other: LogEnd): boolean {
-  if (one.lastLogTerm !== other.lastLogTerm) return one.lastLogTerm > other.lastLogTerm;
-  return one.lastLogIndex > other.lastLogIndex;
 }

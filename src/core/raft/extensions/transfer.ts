@@ -11,6 +11,7 @@ import type { TransferReason } from '../reasons.ts';
 import type { RaftState } from '../state.ts';
 import type { NodeId } from '../types.ts';
 import { type HealthProblem, isDiskBlockingCommits, peerHealthProblem } from './health.ts';
+import { isOwnVoter } from './store-ids.ts';
 
 /**
  * Starts a leadership transfer (3.10):
@@ -61,7 +62,7 @@ export function checkTransfer(state: RaftState): void {
 /** True when this node is a voting follower and the TimeoutNow is from its leader in the current term. */
 export function mayTakeOver(state: RaftState, { from, term }: TimeoutNow): boolean {
   if (term !== state.currentTerm || state.role !== 'follower') return false;
-  return state.leaderId === from && isVoter(state.configuration, state.id);
+  return state.leaderId === from && isOwnVoter(state, state.configuration);
 }
 
 /**

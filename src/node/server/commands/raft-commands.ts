@@ -67,7 +67,7 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
           '`lastApplied`, `firstLogIndex`, `snapshotIndex`, `snapshotTerm`, `voters`, `learners` and `peers`.',
         details:
           'Only the leader lists `peers`, each with `id`, `mode`, `nextIndex` and `matchIndex`. Where nodes join by ' +
-          '`JOIN`, the map also has `clusterId`, `raftAddress` and the `addresses` of all members. A node or peer that ' +
+          '`JOIN`, the map also has `clusterId`, `raftAddress`, and the `addresses` and `storeIds` of the members. A node or peer that ' +
           'is not healthy has the field `unhealthy`: `outOfTouch`, `slowDisk` or `behind`.',
       },
       isAdmin: false,
