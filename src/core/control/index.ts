@@ -185,6 +185,7 @@ export {
 } from './shared/node-report.ts';
 export { type NodeRow, type TermRun, termRunsMax } from './shared/node-row.ts';
 export { checkDashes } from './values/dashes.ts';
+export { nearestWord } from './values/did-you-mean.ts';
 export { matchName } from './values/names.ts';
 export {
   anyNumber,
@@ -198,13 +199,18 @@ export {
   withUnitsJoined,
 } from './values/quantities.ts';
 export { hiddenText, publicWordCount, withoutOldSecrets } from './values/secrets.ts';
+export { isPasswordName, shownOption, shownWord } from './values/shown-words.ts';
 export { presetSpeeds, speedText } from './values/speeds.ts';
 export { refusalOf, type ValueKind } from './values/value-kind.ts';
 export { completeWith, verbCompletions } from './verbs/complete-verb.ts';
-export { nearestWord } from './verbs/did-you-mean.ts';
 export { isOption, oneOf, type VerbField } from './verbs/fields.ts';
 export { quoteWord } from './verbs/quoting.ts';
-export { parseVerbLine, parseVerbWords, unknownVerbError } from './verbs/read-verb.ts';
+export {
+  parseVerbLine,
+  parseVerbWords,
+  repeatableLine,
+  unknownVerbError,
+} from './verbs/read-verb.ts';
 export { checkAmounts, expandWord, readSendLine, writeSendLine } from './verbs/send-line.ts';
 export {
   type ClientLine,

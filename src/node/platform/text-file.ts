@@ -16,6 +16,8 @@ export interface FileKind {
   readonly code: ErrorCode;
   /** True if a crash of the program that wrote the file may have cut its end. */
   readonly mayBeCut?: boolean;
+  /** True if the file holds a secret, which a user may have given in place of its name. */
+  readonly isSecret?: boolean;
 }
 
 /** The size limit for hand-written files: settings, passwords, secrets, tutorial lessons and cluster.json. */
@@ -92,14 +94,26 @@ export function fileError(path: string, { label, code }: FileKind, problem: stri
 
 export function unreadableError(path: string, kind: FileKind, error: unknown): LetoError {
   const code = codeOf(error);
-  return fileError(path, kind, `can't be read (${code})${adviceFor(path, code)}`);
+  const problem = `can't be read (${code})${adviceFor(path, code)}`;
+  if (!kind.isSecret || isEvidentPath(path)) return fileError(path, kind, problem);
+  return fileError('(hidden)', kind, `${problem}; give the name of a file, not its content`);
+}
+
+/** True if the text names a file that exists, or begins with a folder that does. */
+function isEvidentPath(text: string): boolean {
+  const [folder] = /^(?:[a-z]:)?[\\/]*[^\\/]+(?=[\\/])/i.exec(text) ?? [];
+  return existsSync(folder ?? text) || savedAs(text) !== undefined;
+}
+
+/** Notepad and TextEdit may have added .txt or .rtf unnoticed, because Explorer and Finder hide extensions. */
+function savedAs(path: string): string | undefined {
+  return [`${path}.txt`, `${path}.rtf`].find((name) => existsSync(name));
 }
 
 function adviceFor(path: string, code: string): string {
   if (code === 'EISDIR') return ': it is a folder; give a file';
   if (code !== 'ENOENT') return '';
-  // Notepad and TextEdit may have added .txt or .rtf unnoticed, because Explorer and Finder hide extensions.
-  const saved = [`${path}.txt`, `${path}.rtf`].find((name) => existsSync(name));
+  const saved = savedAs(path);
   return `: no such file${saved === undefined ? '' : `, but there is ${saved}`}`;
 }
 

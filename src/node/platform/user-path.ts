@@ -12,12 +12,20 @@ import { isClutter } from './clutter.ts';
 /** The spellings of the home folder in the common shells, alone or before a separator. */
 const homeForm = /^(?:~|\$HOME|\$\{HOME\}|\$env:USERPROFILE|%USERPROFILE%)(?=$|[\\/])/i;
 
+/** A URL with a login, or `user:password@host`. A single letter before the colon is a drive. */
+const loginForm = /^(?:[a-z][\w+.-]+:\/\/|(?![a-z]:)[^\\/:]*:).*(?:@|password=)/is;
+
 /**
  * Expands a leading `~` to the home folder. Other paths, including this function's own results, are returned unchanged.
  * @throws {LetoError} LETO_BAD_OPTION if the unexpanded path holds data. Release 0.1.0 stored it in a folder named `~`,
- * and ignoring that folder would silently start a new, empty cluster.
+ * and ignoring that folder would silently start a new, empty cluster. Also for a login, so that its password is
+ * neither shown in an error nor made the name of a file.
  */
 export function userPath(path: string): string {
+  if (loginForm.test(path) && !holdsAnything(path))
+    throw badOption(
+      'a file or folder is expected, not an address with a login; write one with such a name as ./name',
+    );
   const expanded = expandHome(path);
   if (expanded === path || !holdsAnything(path)) return expanded;
   throw badOption(

@@ -16,8 +16,8 @@ import {
   verbs,
   withNodesReplaced,
 } from '../../../src/core/control/index.ts';
+import { didYouMean } from '../../../src/core/control/values/did-you-mean.ts';
 import { completeWith, verbCompletions } from '../../../src/core/control/verbs/complete-verb.ts';
-import { didYouMean } from '../../../src/core/control/verbs/did-you-mean.ts';
 import { fc } from '../../helpers/fast-check.ts';
 import { clusterView } from './fixtures.ts';
 

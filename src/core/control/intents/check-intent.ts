@@ -3,6 +3,7 @@
 import { badOption, isWithin, unreachable } from '../../base/index.ts';
 import { diskFaultTypes } from '../events/disk-fault.ts';
 import type { LinkFault } from '../events/link-fault.ts';
+import { shownWord } from '../values/shown-words.ts';
 import type { DiskIntent, LinkIntent, TimeIntent } from './intents.ts';
 
 /** The longest message delay that a user can inject between two nodes. It equals the maximum election timeout. */
@@ -32,7 +33,8 @@ export function checkLinkIntent(intent: LinkIntent): void {
 }
 
 function checkEnds(from: string, to: string): void {
-  if (from === to) throw badOption(`a link connects two different nodes; both are ${from}`);
+  if (from === to)
+    throw badOption(`a link connects two different nodes; both are ${shownWord(from)}`);
 }
 
 function checkGroups(groups: readonly (readonly string[])[]): void {
@@ -42,7 +44,8 @@ function checkGroups(groups: readonly (readonly string[])[]): void {
   }
   const seen = new Set<string>();
   for (const name of names) {
-    if (seen.has(name)) throw badOption(`${name} is listed twice; a node belongs to one group`);
+    if (seen.has(name))
+      throw badOption(`${shownWord(name)} is listed twice; a node belongs to one group`);
     seen.add(name);
   }
 }

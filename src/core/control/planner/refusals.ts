@@ -3,6 +3,7 @@
 import { badOption, joinNames, LetoError } from '../../base/index.ts';
 import type { AdminCommand, AdminOutcome, NodeId } from '../../raft/index.ts';
 import type { NodeIntent } from '../intents/intents.ts';
+import { shownWord } from '../values/shown-words.ts';
 import { commandLineFor } from '../verbs/write-verb.ts';
 import { inEngineWords } from '../view/support.ts';
 import type { ClusterView, NodeState } from '../view/view.ts';
@@ -147,7 +148,7 @@ export function noTimeoutError(id: NodeId, isLeader: boolean): LetoError {
 }
 
 export function notHeldError(event: string): LetoError {
-  const message = `nothing called ${event} is held; name a held message by its number, or a running node`;
+  const message = `nothing called ${shownWord(event)} is held; name a held message by its number, or a running node`;
   return stateError(message);
 }
 

@@ -1,6 +1,7 @@
 /** Checks values of Redis's parameter `notify-keyspace-events`, which has a letter for each class of event. */
 
 import { badOption } from '../../base/index.ts';
+import { shownWord } from '../values/shown-words.ts';
 
 /** All letters, in the order of Redis's error message. K and E choose channels, and the others choose events. */
 export const keyspaceEventLetters = 'Ag$lshzxeKEtmdn';
@@ -18,7 +19,9 @@ export function hasOnlyEventLetters(text: string): boolean {
  */
 export function checkKeyspaceEvents(letters: string): string {
   const refuse = (advice: string) =>
-    badOption(`--notify-keyspace-events is ${JSON.stringify(letters)}; ${advice}, ${example}`);
+    badOption(
+      `--notify-keyspace-events is ${JSON.stringify(shownWord(letters))}; ${advice}, ${example}`,
+    );
   if (letters === '') return letters;
   if (!hasOnlyEventLetters(letters)) throw refuse(`use only the letters ${keyspaceEventLetters}`);
   if (!/[KE]/.test(letters)) throw refuse('add K or E to choose the channels');

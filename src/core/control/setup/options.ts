@@ -7,6 +7,7 @@ import { badOption } from '../../base/index.ts';
 import { type NodeId, nodeId, type ReadMode } from '../../raft/index.ts';
 import { checkSpeed } from '../intents/check-intent.ts';
 import { defaultClusterName } from '../intents/intents.ts';
+import { shownWord } from '../values/shown-words.ts';
 import { portMax } from './address.ts';
 import { checkSentinelOptions, type EngineName, engineNames } from './engines.ts';
 import { checkKeyspaceEvents } from './keyspace-events.ts';
@@ -265,7 +266,7 @@ export function isValidName(text: string): boolean {
 /** @throws {LetoError} LETO_BAD_OPTION when `name` may not be the name of a cluster */
 export function checkName(name: string): void {
   if (isValidName(name)) return;
-  throw badOption(`the name "${name}" must consist of 1 to 64 letters, digits, - and _`);
+  throw badOption(`the name "${shownWord(name)}" must consist of 1 to 64 letters, digits, - and _`);
 }
 
 /** The default name by which Sentinel clients ask for the master. Leto nodes always accept it. */
@@ -278,7 +279,7 @@ export const usualMasterName = 'mymaster';
 export function checkMasterName(name: string): string {
   if (/^[A-Za-z0-9._-]{1,64}$/.test(name)) return name;
   throw badOption(
-    `the master name ${JSON.stringify(name)} must consist of 1 to 64 letters, digits, ., - and _`,
+    `the master name ${JSON.stringify(shownWord(name))} must consist of 1 to 64 letters, digits, ., - and _`,
   );
 }
 

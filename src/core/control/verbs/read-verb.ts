@@ -6,9 +6,10 @@
 import { badOption, type LetoError } from '../../base/index.ts';
 import type { Intent } from '../intents/intents.ts';
 import { checkDashes } from '../values/dashes.ts';
+import { didYouMean } from '../values/did-you-mean.ts';
 import { withUnitsJoined } from '../values/quantities.ts';
+import { shownOption, shownWord } from '../values/shown-words.ts';
 import { refusalOf } from '../values/value-kind.ts';
-import { didYouMean } from './did-you-mean.ts';
 import { isOption, type VerbField } from './fields.ts';
 import { quoteWord, splitVerbLine } from './quoting.ts';
 import type { IntentVerb } from './verb-forms.ts';
@@ -62,7 +63,20 @@ interface ReadVerb {
 export function unknownVerbError(word: string): LetoError {
   const names = verbs.map(({ name }) => name);
   const advice = didYouMean(word, names) || '; leto-cluster --help lists the subcommands';
-  return badOption(`unknown command '${word}'${advice}`);
+  return badOption(`unknown command '${shownWord(word, names)}'${advice}`);
+}
+
+/** Returns a command line for an error to suggest, or null if one of its words may be a password. */
+export function repeatableLine(words: readonly string[]): string | null {
+  const known = verbs.flatMap((verb) => [
+    verb.name,
+    ...Object.values(verb.type === 'intent' ? verb.fields : {}).flatMap(
+      ({ kind }) => kind.choices ?? [],
+    ),
+  ]);
+  const isShown = (word: string) =>
+    (isOptionWord(word) ? shownOption(word, []) : shownWord(word, known)) === word;
+  return words.every(isShown) ? words.map(quoteWord).join(' ') : null;
 }
 
 class VerbReader {
@@ -107,7 +121,7 @@ class VerbReader {
     const verb = findVerb(name);
     if (!verb) throw unknownVerbError(name);
     if (verb.type === 'intent') return verb;
-    const line = [name, ...this.#words].map(quoteWord).join(' ');
+    const line = repeatableLine([name, ...this.#words]) ?? `${name} ...`;
     throw badOption(`${name} runs only in a shell: leto-cluster ${line}`);
   }
 
@@ -124,16 +138,17 @@ class VerbReader {
     }
     const value = attached ?? this.#words.shift();
     if (value === undefined) throw badOption(`option '${field.syntax}' argument missing`);
-    this.#values.set(field, readValue(field, value));
+    this.#values.set(field, readValue(field, value, options));
   }
 
   #unknownOptionError(name: string, options: readonly VerbField[]): LetoError {
     const verb = this.#verb;
-    if (!verb) return badOption(`unknown option '${name}'; write the subcommand first`);
+    const known = [...options.map((one) => one.name), '--help'];
+    const complaint = `unknown option '${shownOption(name, known)}'`;
+    if (!verb) return badOption(`${complaint}; write the subcommand first`);
     if (name === '--help' || name === '-h')
       return badOption(`${usageOfVerb(verb)}: ${verb.summary}`);
-    const guess = didYouMean(name, [...options.map((one) => one.name), '--help']);
-    const complaint = `unknown option '${name}'`;
+    const guess = didYouMean(name, known);
     return guess === '' ? usageError(complaint, verb) : badOption(complaint + guess);
   }
 
@@ -156,13 +171,14 @@ class VerbReader {
   }
 }
 
-function readValue(field: VerbField, word: string): unknown {
+function readValue(field: VerbField, word: string, options: readonly VerbField[] = []): unknown {
   const { read, choices = [] } = field.kind;
   const value = read(word);
   if (value !== null) return value;
+  const shown = shownWord(word, [...choices, ...options.map(({ name }) => name)]);
   const complaint = isOption(field)
-    ? `option '${field.syntax}' argument '${word}' is invalid`
-    : `value '${word}' is invalid for argument '${field.name}'`;
+    ? `option '${field.syntax}' argument '${shown}' is invalid`
+    : `value '${shown}' is invalid for argument '${field.name}'`;
   throw badOption(`${complaint}. ${refusalOf(field.kind, word)}${didYouMean(word, choices)}`);
 }
 

@@ -12,6 +12,7 @@ import { type DiskFault, diskFaultTypes } from '../events/disk-fault.ts';
 import { checkDiskIntent, checkLinkIntent, checkTimeIntent } from '../intents/check-intent.ts';
 import { defaultClusterName, type Intent } from '../intents/intents.ts';
 import { anyNumber, durationInMs, ratio, share } from '../values/quantities.ts';
+import { shownWord } from '../values/shown-words.ts';
 import {
   anyWord,
   fileName,
@@ -237,7 +238,7 @@ const table = [
       if (from === undefined) return { type: 'heal' };
       if (to !== undefined) return { type: 'heal', between: [from, to] };
       throw badOption(
-        `${from} has links to all other nodes; name the other end too, or no node to heal all links`,
+        `${shownWord(from)} has links to all other nodes; name the other end too, or no node to heal all links`,
       );
     },
     toValues: ({ between }) => ({ from: between?.[0], to: between?.[1] }),

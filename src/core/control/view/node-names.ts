@@ -3,6 +3,7 @@
 import { LetoError } from '../../base/index.ts';
 import type { NodeId } from '../../raft/index.ts';
 import { matchName } from '../values/names.ts';
+import { shownWord } from '../values/shown-words.ts';
 import { inEngineWords } from './support.ts';
 import { type ClusterView, leaderOf } from './view.ts';
 
@@ -18,7 +19,7 @@ export function resolveNode(view: ClusterView, name: string): NodeId {
   const known = ids.join(', ');
   throw new LetoError(
     'LETO_NO_SUCH_NODE',
-    `there is no node ${name === '' ? "''" : name}; the nodes are ${known}`,
+    `there is no node ${name === '' ? "''" : shownWord(String(name), [...ids, 'leader'])}; the nodes are ${known}`,
   );
 }
 

@@ -1,6 +1,6 @@
 /** Suggests other running clusters when the user chose none with `--name` and the default cluster is not running. */
 
-import { commandLineFor, quoteWord } from '../../../core/control/index.ts';
+import { commandLineFor, repeatableLine } from '../../../core/control/index.ts';
 import { isClusterRunning, knownClusterNames } from '../../../engines/cluster/index.ts';
 import { asOwnCommand } from './own-command.ts';
 
@@ -18,9 +18,10 @@ export async function adviceOnOtherClusters(words: readonly string[]): Promise<s
     const isReached = await isClusterRunning(name).catch(() => false);
     if (isReached && names.push(name) === namesShownMax) break;
   }
-  const line = words.map(quoteWord).join(' ');
+  const line = repeatableLine(words);
   const ways = names.map(
-    (name) => `for the cluster ${name}, type: ${asOwnCommand(commandLineFor(name, line))}`,
+    (name) =>
+      `for the cluster ${name}, ${line === null ? `add --name ${name}` : `type: ${asOwnCommand(commandLineFor(name, line))}`}`,
   );
   return ways.length === 0 ? null : ways.join('; ');
 }

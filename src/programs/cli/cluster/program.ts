@@ -27,6 +27,7 @@ import { defineReplay } from './show/replay-verb.ts';
 import { defineReport } from './show/report-verb.ts';
 import { defineWorld } from './show/world-verb.ts';
 import { defineUp } from './up/up-verb.ts';
+import { usageErrorText } from './usage-errors.ts';
 import { verbDetails } from './verb-details.ts';
 import { defineBackup, defineRestore } from './verbs/backup-verbs.ts';
 import {
@@ -85,8 +86,7 @@ export function buildProgram(argv: readonly string[], act = carryOut): Command {
     .description('A real, durable Raft cluster on one host that you can watch and break.')
     .version(version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print this help')
-    .exitOverride()
-    .configureOutput({ outputError: (text) => printError(text.replace(/^error: /, '')) });
+    .exitOverride();
   for (const verb of verbs) {
     const command = addVerb(program, verb);
     if (verb.type === 'shell') shellVerbs[verb.name](command, argv);
@@ -98,12 +98,18 @@ export function buildProgram(argv: readonly string[], act = carryOut): Command {
     expandPaths(command);
     addGlobalOptions(command);
   }
+  rewordErrors(program);
   // Set the top-level help format last, or the subcommands would inherit it when they are added.
   return program
     .configureHelp({ formatHelp: overview })
     .on('command:*', ([word = '']: string[]) => {
       throw unknownVerbError(word);
     });
+}
+
+function rewordErrors(command: Command): void {
+  command.configureOutput({ outputError: (text) => printError(usageErrorText(text, command)) });
+  command.commands.forEach(rewordErrors);
 }
 
 function addVerb(program: Command, { name, summary, examples }: Verb): Command {

@@ -10,7 +10,7 @@
  */
 
 import { badOption, checkFormatVersion, LetoError } from '../../../core/base/index.ts';
-import { nearestWord } from '../../../core/control/index.ts';
+import { isPasswordName, nearestWord, shownWord } from '../../../core/control/index.ts';
 import { readTextFile, typedFileBytesMax } from '../../../node/platform/index.ts';
 import { parseSettingLine, type SettingLine } from './config-syntax.ts';
 import { checkLiteralFolder, isPathFlag, pathOfSetting, withUserPaths } from './flag-paths.ts';
@@ -93,7 +93,7 @@ function knownName(written: string): string {
 
 function checkVersion(text: string): void {
   if (!versionForm.test(text))
-    throw badOption(`version is "${text}"; write: version ${configVersion}`);
+    throw badOption(`version is "${shownWord(text)}"; write: version ${configVersion}`);
 }
 
 function settingOf({ name, value, mistake }: SettingLine): string {
@@ -101,6 +101,12 @@ function settingOf({ name, value, mistake }: SettingLine): string {
   const isSwitch = flags.some((flag: Flag) => flag.name === name && !flag.argument);
   const parsed = parseSetting(name, (isSwitch && switchWords.get(value.toLowerCase())) || value);
   if (parsed !== null) return parsed;
+  if (isPasswordName(name))
+    throw badOption(
+      `there is no setting ${name}; put the password in a file, and name that with password-file`,
+    );
+  if (shownWord(name, flagNames) !== name)
+    throw badOption('there is no such setting; leto -h lists the flags');
   const nearest = nearestWord(name.toLowerCase(), flagNames);
   throw badOption(`there is no setting ${name}; the nearest is ${nearest}`);
 }

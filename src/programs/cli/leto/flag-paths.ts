@@ -2,6 +2,7 @@
 
 import { resolve, sep } from 'node:path';
 import { badOption } from '../../../core/base/index.ts';
+import { shownWord } from '../../../core/control/index.ts';
 import { expandHome, userPath } from '../../../node/platform/index.ts';
 import { holdsNodeData } from '../../../node/runtime/index.ts';
 import type { SettingLine } from './config-syntax.ts';
@@ -51,6 +52,9 @@ export function checkLiteralFolder(written: string, line: SettingLine): void {
     );
 }
 
+/** Errors name only these, because a password in place of a file's name may have a `$` too. */
+const usualVariables = ['$HOME', '$USER', '$PWD', '%USERPROFILE%', '%APPDATA%'];
+
 /** Returns an error message if the value is a legal path but probably a mistake, such as an unexpanded `$HOME`. */
 function likelyMistakeIn({ name, value, quotes }: SettingLine): string | null {
   if (value === '') return `${name} needs a path; put one that begins with # in quotes`;
@@ -58,12 +62,15 @@ function likelyMistakeIn({ name, value, quotes }: SettingLine): string | null {
   const advice = 'write the full path, or put the value in single quotes if it is meant literally';
   const [variable] =
     /^~[a-z_]\w*(?=\/|$)|\$[a-z_{(]\w*[})]?|%[a-z_]\w*%/i.exec(expandHome(value)) ?? [];
-  if (variable !== undefined) return `${variable} is not expanded; ${advice}`;
+  if (variable !== undefined)
+    return `${shownWord(variable, usualVariables)} is not expanded; ${advice}`;
   if (quotes === 'double') return null;
   const words = value.split(/\s+/).slice(1);
   const flag = words.find((word) =>
     flagNames.some((known) => known === /^--?([^=]+)/.exec(word)?.[1]),
   );
-  if (flag !== undefined) return `${flag} needs a separate line`;
-  return /^[=:[{<]|["'”’]$/.test(value) ? `"${value}" does not look like a path; ${advice}` : null;
+  if (flag !== undefined) return `${flag.split('=', 1)[0]} needs a separate line`;
+  return /^[=:[{<]|["'”’]$/.test(value)
+    ? `the value of ${name} does not look like a path; ${advice}`
+    : null;
 }

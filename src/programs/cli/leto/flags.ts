@@ -5,7 +5,7 @@
  */
 
 import { badOption, type LetoError } from '../../../core/base/index.ts';
-import { checkDashes } from '../../../core/control/index.ts';
+import { checkDashes, isPasswordName, shownOption } from '../../../core/control/index.ts';
 
 export interface Flag {
   readonly name: string;
@@ -205,17 +205,18 @@ const switchValues: Readonly<Record<string, string>> = {
  */
 export function parseFlags(args: readonly string[]): FlagValues | null {
   const values = new Map<string, string>();
-  const folders: string[] = [];
+  const folders: Folder[] = [];
   const rest = [...args];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    const { name, given } = splitFlag(word);
+    const place = `argument ${args.length - rest.length}`;
+    const { name, given } = splitFlag(word, place);
     if (name === null) {
-      folders.push(word);
+      folders.push({ word, place });
       continue;
     }
     if (asksForHelp(name, given ?? rest[0])) return null;
     const flag = findFlag(name);
-    if (!flag) throw flagError(`flag provided but not defined: -${name}`);
+    if (!flag) throw unknownFlagError(name, place);
     values.set(
       name,
       flag.argument ? argumentOf(flag, given ?? rest.shift()) : switchOf(flag, given),
@@ -225,12 +226,32 @@ export function parseFlags(args: readonly string[]): FlagValues | null {
   return withFolder(values, folders);
 }
 
+/** A word that is no flag, and its place for errors, which do not repeat what may be a password. */
+interface Folder {
+  readonly word: string;
+  readonly place: string;
+}
+
+function unknownFlagError(name: string, place: string): LetoError {
+  const shown = shownOption(`-${name}`, dashedNames);
+  const problem = `flag provided but not defined: ${shown === `-${name}` ? shown : `${shown} (${place})`}`;
+  return flagError(
+    isPasswordName(shown)
+      ? `${problem}; put the password in a file, and name that with -password-file`
+      : problem,
+  );
+}
+
 /** Splits `-name=value`. The name is null for a word that does not begin with a dash of any kind. */
-function splitFlag(word: string): { readonly name: string | null; readonly given?: string } {
+function splitFlag(
+  word: string,
+  place: string,
+): { readonly name: string | null; readonly given?: string } {
   checkDashes(word, dashedNames);
   if (/^\P{Pd}/u.test(word)) return { name: null };
   const [, name, given] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(word) ?? [];
-  if (name === undefined) throw flagError(`"${word}" is not a flag`);
+  if (name === undefined)
+    throw flagError(`${place} is not a flag; a flag begins with one hyphen or two`);
   return given === undefined ? { name } : { name, given };
 }
 
@@ -240,17 +261,17 @@ function asksForHelp(name: string, next = '-'): boolean {
 }
 
 /** Takes the positional argument as the data folder, unless it looks like a mistake, such as `leto status`. */
-function withFolder(values: FlagValues, words: readonly string[]): FlagValues {
+function withFolder(values: FlagValues, words: readonly Folder[]): FlagValues {
   const [folder, another] = words;
   if (folder === undefined) return values;
   const isExpected = values.has('p') && another === undefined;
   const strayForm = isExpected ? /^(true|false|.*:\d+)$/i : /^([a-z]+|\d+|.*:\d+)$/i;
-  const stray = words.find((word) => strayForm.test(word));
+  const stray = words.find(({ word }) => strayForm.test(word));
   if (stray !== undefined)
-    throw flagError(`"${stray}" is not a flag; for a data folder, write ./${stray}`);
-  const other = another ?? values.get('raftdir');
-  if (other !== undefined) throw flagError(`"${folder}" and "${other}" are two data folders`);
-  return new Map([...values, ['raftdir', folder], [folderArgument, folder]]);
+    throw flagError(`${stray.place} is not a flag; for a data folder, write ./ before it`);
+  if (another !== undefined || values.has('raftdir'))
+    throw flagError(`${folder.place} and ${another?.place ?? '-raftdir'} are two data folders`);
+  return new Map([...values, ['raftdir', folder.word], [folderArgument, folder.word]]);
 }
 
 /**
@@ -282,8 +303,8 @@ function argumentOf({ name }: Flag, value: string | undefined): string {
 
 function switchOf({ name }: Flag, given = 'true'): string {
   const value = switchValues[given];
-  if (value === undefined) throw flagError(`invalid boolean value "${given}" for -${name}`);
-  return value;
+  if (value !== undefined) return value;
+  throw flagError(`invalid boolean value for -${name}; it must be true or false`);
 }
 
 function flagError(message: string): LetoError {

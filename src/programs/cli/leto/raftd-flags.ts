@@ -4,7 +4,7 @@
  */
 
 import { badOption } from '../../../core/base/index.ts';
-import { formatAddress, parseAddress, portMax } from '../../../core/control/index.ts';
+import { formatAddress, parseAddress, portMax, shownWord } from '../../../core/control/index.ts';
 import { type FlagValues, folderArgument, raftdPorts } from './flags.ts';
 
 const idLengthMax = 64;
@@ -52,7 +52,9 @@ function hostOf(flags: FlagValues): string {
   if (text.toLowerCase() === 'localhost') return loopback;
   const address = parseAddress(`${text}:1`) ?? parseAddress(`[${text}]:1`);
   if (address && !/^[^:]*:\d*$/.test(text)) return address.host;
-  throw badOption(`-h is "${text}"; it must be a host name or an IP address, with the port in -p`);
+  throw badOption(
+    `-h is "${shownWord(text)}"; it must be a host name or an IP address, with the port in -p`,
+  );
 }
 
 function portOf(flags: FlagValues): number {
@@ -60,5 +62,7 @@ function portOf(flags: FlagValues): number {
   const highest = portMax - raftdPorts.raftOffset;
   const port = /^\d+$/.test(text) ? Number(text) : 0;
   if (port >= 1 && port <= highest) return port;
-  throw badOption(`-p is "${text}"; it must be a port from 1 to ${highest}, as in -p 4001`);
+  throw badOption(
+    `-p is "${shownWord(text)}"; it must be a port from 1 to ${highest}, as in -p 4001`,
+  );
 }

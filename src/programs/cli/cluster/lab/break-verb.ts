@@ -1,7 +1,8 @@
 /** The `lab break` subcommand: serves the web page of Raft challenges, or writes it to a file. */
 
 import type { Command } from 'commander';
-import { badOption, joinNames, shortened } from '../../../../core/base/index.ts';
+import { badOption, joinNames } from '../../../../core/base/index.ts';
+import { shownWord } from '../../../../core/control/index.ts';
 import { addDocumentOptions, type DocumentFlags, preparedFile } from '../show/document-options.ts';
 import { serveDocument } from '../show/serve-document.ts';
 import { writePage } from '../show/write-page.ts';
@@ -39,6 +40,6 @@ async function challengeName(wanted: string): Promise<string> {
   const found = names.find((name, at) => wanted === name || wanted === `${at + 1}`);
   if (found) return found;
   throw badOption(
-    `there is no challenge "${shortened(wanted)}"; the challenges are ${joinNames(names)}`,
+    `there is no challenge "${shownWord(wanted, names)}"; the challenges are ${joinNames(names)}`,
   );
 }

@@ -2,6 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import { badOption } from '../../../../core/base/index.ts';
+import { shownWord } from '../../../../core/control/index.ts';
 import {
   defaultLabSeed,
   gradeProgram,
@@ -59,11 +60,12 @@ function checkCommand(command: readonly string[], argv: readonly string[]): void
   if (start > 0 && argv.length - start === command.length) return;
   if (labStages.some((stage) => stage === first))
     throw badOption(`a stage needs --stage, as in: ${example}`);
-  if (strayWordIn(command)) throw badOption(`${first} is not an option; try: ${example}`);
+  const shown = shownWord(first, labStages);
+  if (strayWordIn(command)) throw badOption(`${shown} is not an option; try: ${example}`);
   throw badOption(
     start > 0
-      ? `${first} stands before --; put the whole command of your node after it, as in: ${example}`
-      : `put -- before the program of your node, as in: ${labCheckCommand([], command)}; in PowerShell, which may remove it, type '--'`,
+      ? `${shown} stands before --; put the whole command of your node after it, as in: ${example}`
+      : `put -- before the program of your node, as in: ${command.some((word) => word.includes('=')) ? example : labCheckCommand([], command)}; in PowerShell, which may remove it, type '--'`,
   );
 }
 

@@ -60,8 +60,15 @@ async function textOf(words: readonly string[], wantsPage: boolean): Promise<str
     );
   if (word === '-') return standardInput();
   // A table has several rows, so anything else is a path, even if there is no such file.
-  const isTable = /[;\n]|\]\s*,|:.*,.*:/.test(word) || /^[^/\\.]*\d[ ,]+\d[^/\\.]*$/.test(word);
-  return isTable && !existsSync(word) ? word : readTextFile(userPath(word), tableFile);
+  if (isTable(word) && !existsSync(word)) return word;
+  const text = readTextFile(userPath(word), tableFile);
+  // The errors of a table quote its rows, and a file with one line may hold a password.
+  if (isTable(text.trim()) || text.trim() === '') return text;
+  throw badOption(`${word} holds no table; write the log of each node on a line of its own`);
+}
+
+function isTable(text: string): boolean {
+  return /[;\n]|\]\s*,|:.*,.*:/.test(text) || /^[^/\\.]*\d[ ,]+\d[^/\\.]*$/.test(text);
 }
 
 /** The page needs no table, so it does not wait for a socket that the parent process merely left open. */

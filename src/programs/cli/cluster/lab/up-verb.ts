@@ -7,6 +7,7 @@ import {
   clusterDefaults,
   nodesMax,
   planCluster,
+  shownWord,
 } from '../../../../core/control/index.ts';
 import { clusterHome } from '../../../../engines/cluster/index.ts';
 import { loadLiveLab } from '../../../../lab/grader/index.ts';
@@ -46,7 +47,8 @@ export function defineLabUp(verb: Command): void {
 
 async function labUp(command: string[], flags: LabUpFlags, globals: GlobalOptions): Promise<void> {
   const stray = strayWordIn(command);
-  if (stray) throw badOption(`${stray} is not an option; add --help to list the options`);
+  if (stray)
+    throw badOption(`${shownWord(stray)} is not an option; add --help to list the options`);
   const plan = planCluster({ ...flags, name: globals.name });
   const { LiveLab } = await loadLiveLab();
   const lab = new LiveLab(command, { ...plan, proxy: flags.proxy }, clusterHome(plan.name));

@@ -4,6 +4,7 @@ import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { LetoError } from '../../../../core/base/index.ts';
+import { shownWord } from '../../../../core/control/index.ts';
 import { readTextFile, typedFileBytesMax } from '../../../../node/platform/index.ts';
 import { type Lesson, needsRedis, parseLesson } from '../../../../screens/lesson/index.ts';
 import { lessonsFolder } from '../../own-files.ts';
@@ -41,8 +42,8 @@ export function findLesson(nameOrFile: string): Lesson {
   const files = filesOfLessons();
   const file = files.find((known) => nameOf(known) === nameOrFile);
   if (file !== undefined) return readLesson(pathOf(file));
-  const names = files.map(nameOf).join(', ');
-  const message = `there is no lesson ${nameOrFile}; choose one of ${names}, or name a file, as in ./my-lesson.md`;
+  const names = files.map(nameOf);
+  const message = `there is no lesson ${shownWord(nameOrFile, names)}; choose one of ${names.join(', ')}, or name a file, as in ./my-lesson.md`;
   throw new LetoError('LETO_BAD_OPTION', message);
 }
 

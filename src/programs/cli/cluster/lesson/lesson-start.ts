@@ -1,6 +1,7 @@
 /** Finds the lesson and the step with which the `lesson` subcommand begins, and writes a place as a value of `--step`. */
 
-import { badOption, shortened } from '../../../../core/base/index.ts';
+import { badOption } from '../../../../core/base/index.ts';
+import { shownWord } from '../../../../core/control/index.ts';
 import {
   type Lesson,
   type LessonEvent,
@@ -18,8 +19,6 @@ export interface LessonStart {
   readonly firstStep: number;
 }
 
-const shownLengthMax = 40;
-
 /** @throws {LetoError} LETO_BAD_OPTION for a lesson or a step that does not exist, or whatever `findLesson` throws */
 export function lessonStartOf(name: string, step = '1'): LessonStart {
   const parts = name === workshop.name ? workshopIn(readLessons()) : [];
@@ -34,7 +33,10 @@ export function lessonStartOf(name: string, step = '1'): LessonStart {
     [1, steps.length].map((number) => stepText(name, number, isWorkshop)).join(' to '),
   );
   throw badOption(
-    `there is no step ${shortened(step, shownLengthMax)}; give --step ${ranges.join(', ')}`,
+    `there is no step ${shownWord(
+      step,
+      course.map(({ name }) => `${name}:1`),
+    )}; give --step ${ranges.join(', ')}`,
   );
 }
 

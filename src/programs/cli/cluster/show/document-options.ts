@@ -31,7 +31,6 @@ function readUrl(text: string): string {
       'It must be an http or https address, as in https://example.org/raft/.',
     );
   }
-  // Throw a LetoError, because commander's InvalidArgumentError would print the URL with its password.
   if (url.username !== '' || url.password !== '') {
     const message = '--base-url has a user name or a password, which everybody could read; omit it';
     throw badOption(message);

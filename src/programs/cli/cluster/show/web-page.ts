@@ -28,6 +28,7 @@ export function addWebOptions(command: Command): Command {
     .option(
       '--web-host <address>',
       'the address on which the page is served, so that others can watch (default: 127.0.0.1)',
+      readWebHost,
     )
     .addOption(openOption());
 }
@@ -44,6 +45,12 @@ function readWebPort(text: string): number {
   } catch {
     throw new InvalidArgumentError('It must be a port. For any free one, write --web at the end.');
   }
+}
+
+/** Refuses a URL before it is looked up as a name, because it may have a password. */
+function readWebHost(text: string): string {
+  if (!/[@/]/.test(text)) return text;
+  throw new InvalidArgumentError('It must be an IP address or a host name.');
 }
 
 export function withClient(cluster: ClusterHandle, access: LineAccess): PageBackend {

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Command } from 'commander';
+import { userPath } from '../../../../node/platform/index.ts';
 import { print } from '../../shell/output.ts';
 import { globalOptionsOf } from '../verbs/verb.ts';
 import { addDocumentOptions, type DocumentFlags, preparedFile } from './document-options.ts';
@@ -72,5 +73,5 @@ function textOf(file: string): string {
 }
 
 function added(path: string, earlier: readonly string[] = []): readonly string[] {
-  return [...earlier, path];
+  return [...earlier, userPath(path)];
 }

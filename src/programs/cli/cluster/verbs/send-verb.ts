@@ -2,7 +2,12 @@
 
 import type { Command } from 'commander';
 import { badOption, LetoError, thrownMessage, toUtf8 } from '../../../../core/base/index.ts';
-import { clientLineText, readSendLine } from '../../../../core/control/index.ts';
+import {
+  clientLineText,
+  isPasswordName,
+  readSendLine,
+  shownOption,
+} from '../../../../core/control/index.ts';
 import {
   ClientConnection,
   logIn,
@@ -15,6 +20,7 @@ import { isFailure, lastReplyText, replyLines } from '../../../../screens/pictur
 import { exitCodes } from '../../shell/exit-codes.ts';
 import { print, printError, printJson } from '../../shell/output.ts';
 import { readWhole } from '../option-values.ts';
+import { passwordAdvice } from '../usage-errors.ts';
 import { type AccessFlags, addAccessOptions, findNodeAccess } from './node-access.ts';
 import { type GlobalOptions, globalOptionsOf, withCluster } from './verb.ts';
 
@@ -41,16 +47,24 @@ export function defineSend(verb: Command, argv: readonly string[]): void {
   });
 }
 
-/** Rejects unknown `--options`, so that a typo is not sent as data. @throws {LetoError} LETO_BAD_OPTION */
+/**
+ * Rejects unknown `--options`, so that a typo is not sent as data. Before the command's name, one dash is enough, as in
+ * redis-cli's `-a password`, which the node would repeat in its error.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
 function checkOptionWords(words: readonly string[], argv: readonly string[]): void {
   const beforeEnd = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
   // Reject a `--` that follows an argument such as `-inf`: the option parser (commander) would treat it as data.
   const isLateEnd = words.includes('--') && argv.indexOf('--') === argv.lastIndexOf('--');
   const unknown = isLateEnd
     ? '--'
-    : words.find((word) => /^--\w/.test(word) && beforeEnd.includes(word));
+    : words.find(
+        (word, at) => (at < 2 ? /^\p{Pd}./u : /^--\w/).test(word) && beforeEnd.includes(word),
+      );
   if (unknown === undefined) return;
-  throw badOption(`unknown option '${unknown}'; to send it, put -- before the command`);
+  const option = shownOption(unknown, []);
+  const advice = isPasswordName(option) ? passwordAdvice : 'to send it, put -- before the command';
+  throw badOption(`unknown option '${option}'; ${advice}`);
 }
 
 async function send(

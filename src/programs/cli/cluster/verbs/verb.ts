@@ -17,8 +17,17 @@ export interface GlobalOptions {
 }
 
 export function addGlobalOptions(command: Command): Command {
-  for (const field of Object.values(sharedOptions)) command.addOption(optionOf(field));
+  for (const field of Object.values(sharedOptions)) {
+    const option = optionOf(field);
+    command.addOption(field === sharedOptions.name ? option.argParser(readName) : option);
+  }
   return command;
+}
+
+/** Checks the name at once, because errors repeat it. */
+function readName(name: string): string {
+  checkName(name);
+  return name;
 }
 
 export function optionOf(field: VerbField): Option {
@@ -42,14 +51,13 @@ export function globalOptionsOf(command: Command): GlobalOptions {
 
 /**
  * Connects to a running cluster, and closes the connection when `ask` has settled.
- * @throws {LetoError} LETO_NO_SUCH_CLUSTER, LETO_CLUSTER_UNREACHABLE; LETO_BAD_OPTION when the name is not valid
+ * @throws {LetoError} LETO_NO_SUCH_CLUSTER, LETO_CLUSTER_UNREACHABLE
  */
 export async function withCluster<T>(
   name: string,
   ask: (client: ControlClient) => Promise<T>,
   connect = ControlClient.connect,
 ): Promise<T> {
-  checkName(name);
   const client = await connect(name);
   try {
     return await ask(client);
