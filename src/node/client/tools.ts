@@ -3,6 +3,7 @@
  * docs/operating/security.md lists the same rules, and a test runs each tool with exactly those.
  */
 
+import { hiddenText } from '../../core/control/index.ts';
 import type { Credentials } from './log-in.ts';
 
 export interface Tool {
@@ -45,11 +46,14 @@ export const tools = {
 
 type Named = Pick<Credentials, 'user'>;
 
-/** Names the user that could not log in, and the flags to check. A node does not reveal why it refused. */
+/**
+ * Names the user that could not log in, and the flags to check. A node does not reveal why it refused.
+ * What follows a colon is hidden, because curl takes `user:password`.
+ */
 export function loginAdvice({ user }: Named, tool: Tool): string {
   const { userFlag, passwordFlag, userPasswordFlag = passwordFlag } = tool;
   return user && user !== 'default'
-    ? `the user "${user}" was refused; check that it exists and is on, and give its password with ${userPasswordFlag}`
+    ? `the user "${user.replace(/(?<=:).*/s, hiddenText)}" was refused; check that it exists and is on, and give its password with ${userPasswordFlag}`
     : `the user "default" was refused; if it is off, name another with ${userFlag}; otherwise give its client password with ${user ? userPasswordFlag : passwordFlag}`;
 }
 

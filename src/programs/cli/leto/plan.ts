@@ -22,6 +22,7 @@ import {
   oneOf,
   parseAddress,
   planCluster,
+  shownWord,
   type ValueKind,
 } from '../../../core/control/index.ts';
 import { userPath } from '../../../node/platform/index.ts';
@@ -164,7 +165,10 @@ function beforeIndexOf(flags: FlagValues): Pick<BackupPlan, 'beforeIndex'> {
   const text = flags.get('before-index');
   if (text === undefined) return {};
   if (/^[1-9]\d{0,14}$/.test(text)) return { beforeIndex: Number(text) };
-  throw badFlag('before-index', `is "${text}"; give the index of a log entry, such as 1042`);
+  throw badFlag(
+    'before-index',
+    `is "${shownWord(text)}"; give the index of a log entry, such as 1042`,
+  );
 }
 
 /**
@@ -222,10 +226,13 @@ function joinAddressOf(flags: FlagValues, { tls }: LetoProtection): Address {
     );
   const [, secure, place = text] = /^(?:http|redis)(s?):\/\/(.*?)\/?$/i.exec(text) ?? [];
   if (secure && !tls)
-    throw badFlag('join', `is "${text}", which needs TLS; give -tls-cert, -tls-key and -tls-ca`);
+    throw badFlag('join', `is a URL that needs TLS; give -tls-cert, -tls-key and -tls-ca`);
   const address = parseAddress(place);
   if (address) return address;
-  throw badFlag('join', `is "${text}"; it must be host:port, as in localhost:4001, or such a URL`);
+  throw badFlag(
+    'join',
+    `is "${shownWord(text)}"; it must be host:port, as in localhost:4001, or such a URL`,
+  );
 }
 
 /** The default Redis address with --cluster: any free port, because such a cluster's clients normally use HTTP. */
@@ -248,7 +255,9 @@ function memberOf(flags: FlagValues, { members }: StaticCluster): NodeId {
     throw badFlag('advertise', 'does not go with --cluster, which has the address; leave it out');
   if (members.has(id)) return id;
   const known = [...members.keys()].join(', ');
-  throw badOption(`--node ${id} is not in --cluster, which has ${known}`);
+  throw badOption(
+    `--node ${shownWord(id, [...members.keys()])} is not in --cluster, which has ${known}`,
+  );
 }
 
 function missing(parameter: string): LetoError {
@@ -295,11 +304,15 @@ function addressOf(flags: FlagValues, name: FlagName): Address {
   return readFlag(flags, name, { read: parseAddress, mustBe });
 }
 
-function readFlag<T>(flags: FlagValues, name: FlagName, { read, mustBe }: ValueKind<T>): T {
+function readFlag<T>(
+  flags: FlagValues,
+  name: FlagName,
+  { read, mustBe, choices }: ValueKind<T>,
+): T {
   const text = flags.get(name) ?? defaultValueOf(name);
   const value = read(text);
   if (value !== null) return value;
-  throw badFlag(name, `is "${text}"; it must be ${mustBe}`);
+  throw badFlag(name, `is "${shownWord(text, choices)}"; it must be ${mustBe}`);
 }
 
 /**

@@ -9,6 +9,7 @@ import {
   type NodeId,
   nodeId,
   parseAddress,
+  shownWord,
 } from '../../../core/control/index.ts';
 
 /** A cluster whose members are all known from the start. */
@@ -66,7 +67,9 @@ function parseMember(text: string): [NodeId, Address] {
   const [id = '', place = '', ...more] = text.split(',').map((part) => part.trim());
   const address = parseAddress(place);
   if (isValidName(id) && address && more.length === 0) return [nodeId(id), address];
-  throw badCluster(`has "${text}"; it must be id,host:port;id,host:port, as in "1,:3031;2,:3032"`);
+  throw badCluster(
+    `has "${shownWord(text)}"; it must be id,host:port;id,host:port, as in "1,:3031;2,:3032"`,
+  );
 }
 
 function digestOf(text: string): string {

@@ -65,7 +65,7 @@ const spellings: readonly (readonly [form: RegExp, what: string])[] = [
 
 function readPrivateFile(file: string, flag: string): string {
   const kind = { label: flag, bytesMax: typedFileBytesMax, code: 'LETO_BAD_OPTION' } as const;
-  const { bytes, stats } = readUserFile(file, kind);
+  const { bytes, stats } = readUserFile(file, { ...kind, isSecret: true });
   if (!isOpenToOthers(stats)) return textOfFile(bytes, file, kind);
   throw fileError(file, kind, `can be read by other users of this machine; run chmod 600 ${file}`);
 }

@@ -71,7 +71,7 @@ export function readPem(
   label: string,
 ): { text: string; isReadableByOthers: boolean } {
   const kind = { label, bytesMax: pemBytesMax, code: 'LETO_BAD_OPTION' } as const;
-  const { bytes, stats } = readUserFile(file, kind);
+  const { bytes, stats } = readUserFile(file, { ...kind, isSecret: true });
   if (bytes[0] === 0x30 && (bytes[1] ?? 0) > 0x80)
     throw badOption(
       `${label} ${file} is binary (DER or PKCS #12); convert it to PEM form with openssl`,

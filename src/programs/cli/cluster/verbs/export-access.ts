@@ -53,7 +53,8 @@ export function urlAccess(url: RedisUrl, flags: CopyFlags): ServerAccess {
     password: password?.value ?? (process.env.REDISCLI_AUTH || null),
     tls: tlsOf(url, flags),
     advice: {
-      login: `the user "${url.user ?? 'default'}" comes from the URL, and its password from --redis-password-file or REDISCLI_AUTH`,
+      login:
+        'the user comes from the URL, and its password from --redis-password-file or REDISCLI_AUTH',
       tls: url.usesTls
         ? '--redis-tls-ca, --redis-tls-cert and --redis-tls-key; without TLS, write redis://'
         : 'write rediss:// if it uses TLS',
