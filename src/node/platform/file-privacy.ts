@@ -1,7 +1,35 @@
-/** Finds out whether other users of this machine can read a file. */
+/** Finds out whether other users of this machine can read a file, and keeps them from it. */
 
-import type { Stats } from 'node:fs';
+import { chmodSync, lstatSync, readdirSync, type Stats } from 'node:fs';
+import { join } from 'node:path';
 import { isWindows } from './system.ts';
+
+/** The mode of every file that can hold users' data. */
+export const privateMode = 0o600;
+const othersBits = 0o077;
+
+/**
+ * Makes all files private that this process and its children create from now on. LevelDB and Redis take no mode. Only
+ * for a process of our own: the library must leave the umask to its caller.
+ */
+export function createOnlyPrivateFiles(): void {
+  process.umask(othersBits);
+}
+
+/**
+ * Closes a folder of ours, and the files in it, to other users. Failures are ignored, because data must also open
+ * where modes cannot be set: on FAT, on a read-only volume, or if another user owns it.
+ */
+export function makePrivate(folder: string): void {
+  if (isWindows) return;
+  try {
+    for (const name of ['.', ...readdirSync(folder)]) {
+      const stats = lstatSync(join(folder, name), { throwIfNoEntry: false });
+      if (stats && !stats.isSymbolicLink() && stats.mode & othersBits)
+        chmodSync(join(folder, name), stats.mode & ~othersBits);
+    }
+  } catch {}
+}
 
 /**
  * True when the file is known to be accessible to users other than its owner. Always false on Windows, where Node
@@ -15,5 +43,5 @@ export function isOpenToOthers(
   if (isWindows || file.nlink === 0) return false;
   // Allow group read access to a file owned by root, which is how Kubernetes mounts secrets for a service.
   const isLent = file.uid === 0 && ownUid !== 0;
-  return (file.mode & (isLent ? 0o037 : 0o077)) !== 0;
+  return (file.mode & (isLent ? 0o037 : othersBits)) !== 0;
 }

@@ -13,7 +13,12 @@ export { folderForBrowser, usesXdgOpen } from './desktop.ts';
 export { exitNow } from './exit-now.ts';
 export { locksByOpening } from './file-locks.ts';
 export { orUnreadable, readPart } from './file-part.ts';
-export { isOpenToOthers } from './file-privacy.ts';
+export {
+  createOnlyPrivateFiles,
+  isOpenToOthers,
+  makePrivate,
+  privateMode,
+} from './file-privacy.ts';
 export { isFlushing, skipFlushes, syncFile, syncFolder, syncFolderInPool } from './flush.ts';
 export { createFolder } from './folders.ts';
 export {
@@ -25,7 +30,7 @@ export {
   retryWhileHeld,
 } from './held-files.ts';
 export { isOpenInProcess } from './is-open-in-process.ts';
-export { listen, whyPortIsTaken } from './listen.ts';
+export { listen, startListening, whyPortIsTaken } from './listen.ts';
 export { connectLocally, fitsSocket, listenLocally } from './local-socket.ts';
 export { nativeBuildAdvice, nativePathLengthMax, nativeTarget } from './native-code.ts';
 export { packageFile } from './package-file.ts';

@@ -5,7 +5,7 @@ import type { IncomingMessage, RequestListener, Server } from 'node:http';
 import { type AddressInfo, isIP } from 'node:net';
 import { LetoError } from '../../core/base/index.ts';
 import { formatAddress, isWildcard } from '../../core/control/index.ts';
-import { whyPortIsTaken } from '../../node/platform/index.ts';
+import { startListening, whyPortIsTaken } from '../../node/platform/index.ts';
 import type { PageDocument } from './page-html.ts';
 
 export interface DocumentAt {
@@ -64,9 +64,8 @@ function refusalOf(request: IncomingMessage, host: string): Refusal | null {
  * @throws {LetoError} LETO_PORT_TAKEN; LETO_BAD_OPTION if `host` is not an address of this machine
  */
 export async function listenOn(http: Server, host: string, port: number): Promise<string> {
-  http.listen(port, host);
   try {
-    await once(http, 'listening');
+    await startListening(http, { host, port });
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     const why = whyPortIsTaken(port, code);
