@@ -2,10 +2,12 @@
 
 import { toErrorData } from '../../core/base/index.ts';
 import type { FromKeeper, ToKeeper } from '../../core/control/index.ts';
+import { createOnlyPrivateFiles } from '../../node/platform/index.ts';
 import { Keeper } from './keeper.ts';
 
 /** Sends a message to the parent process. The empty callback swallows the error if the IPC channel has closed. */
 const post = (message: FromKeeper) => process.send?.(message, undefined, undefined, () => {});
+createOnlyPrivateFiles();
 process.chdir(process.argv[2] ?? '.');
 const keeper = new Keeper(post);
 

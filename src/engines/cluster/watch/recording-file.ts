@@ -2,7 +2,12 @@
 
 import { type FileHandle, open } from 'node:fs/promises';
 import { LetoError } from '../../../core/base/index.ts';
-import { checkPathNames, codeOrMessageOf, deleteFile } from '../../../node/platform/index.ts';
+import {
+  checkPathNames,
+  codeOrMessageOf,
+  deleteFile,
+  privateMode,
+} from '../../../node/platform/index.ts';
 import type { RecordingSink } from '../../recording/index.ts';
 
 export interface RecordingFile extends RecordingSink {
@@ -18,7 +23,7 @@ export async function createRecordingFile(path: string): Promise<RecordingFile> 
   let handle: FileHandle;
   try {
     checkPathNames(path);
-    handle = await open(path, 'wx');
+    handle = await open(path, 'wx', privateMode);
   } catch (error) {
     const cause = codeOrMessageOf(error);
     const why =

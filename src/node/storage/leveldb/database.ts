@@ -8,7 +8,12 @@ import type { Level } from 'level';
 import { type ByteString, LetoError, thrownMessage } from '../../../core/base/index.ts';
 import type { LogIndex } from '../../../core/raft/index.ts';
 import { damaged } from '../../codec/index.ts';
-import { isDescriptorShortage, nativePathLengthMax, retryWhileHeld } from '../../platform/index.ts';
+import {
+  isDescriptorShortage,
+  makePrivate,
+  nativePathLengthMax,
+  retryWhileHeld,
+} from '../../platform/index.ts';
 import { levelDbMissing, toDataError } from '../data-errors.ts';
 
 /**
@@ -109,6 +114,8 @@ export async function openDatabase(
     valueEncoding: 'view',
   });
   await retryWhileHeld(() => database.open(), isFileHeld);
+  // LevelDB obeys only the umask, which the library cannot set. The folder also covers the files that it adds later.
+  makePrivate(location);
   return database;
 }
 

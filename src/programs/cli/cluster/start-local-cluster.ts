@@ -1,7 +1,8 @@
-/** Starts a cluster for the `leto-cluster` CLI, which owns its process and so may change V8's global flags. */
+/** Starts a cluster for the `leto-cluster` CLI, which owns its process and so may change its umask and V8's flags. */
 
 import type { ClusterOptions } from '../../../core/control/index.ts';
 import { LocalCluster } from '../../../engines/cluster/index.ts';
+import { createOnlyPrivateFiles } from '../../../node/platform/index.ts';
 import type { ProcessShutdown } from '../shell/process-shutdown.ts';
 import { setV8Flags } from '../shell/v8-flags.ts';
 
@@ -13,6 +14,7 @@ export function startLocalCluster(
   options: ClusterOptions,
   whileLoading = () => {},
 ): Promise<LocalCluster> {
+  createOnlyPrivateFiles();
   return LocalCluster.start(options, { onLoading: whileLoading, onLoaded: setV8Flags });
 }
 

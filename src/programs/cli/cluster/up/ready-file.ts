@@ -8,6 +8,7 @@ import {
   checkPathNames,
   deleteFileSync,
   isDevice,
+  privateMode,
   renamePath,
   renamePathSync,
   unwritableError,
@@ -30,7 +31,9 @@ export class ReadyFile {
       checkPathNames(path);
       const found = statSync(path, { throwIfNoEntry: false });
       if (found?.isDirectory()) throw new Error('it is a folder');
-      writeFileSync(this.#newPath, '');
+      // One that a crash has left would keep its mode.
+      deleteFileSync(this.#newPath);
+      writeFileSync(this.#newPath, '', { mode: privateMode });
       if (found) renamePathSync(path, this.#oldPath);
     } catch (error) {
       throw this.#unwritable(error);
