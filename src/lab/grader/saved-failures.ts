@@ -70,7 +70,7 @@ export class SavedFailures {
     const html = failureDocument(failure, `A failure in the stage ${stage}`, context);
     try {
       await mkdir(this.#folder, { recursive: true });
-      await writeWhole(file, html);
+      await writeWhole(file, html, { isPublic: true });
       return file;
     } catch (error) {
       this.#warn(

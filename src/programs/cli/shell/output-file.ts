@@ -9,6 +9,7 @@ import {
   checkPathNames,
   deleteFile,
   isDevice,
+  privateMode,
   unwritableError,
   writeWhole,
 } from '../../../node/platform/index.ts';
@@ -58,5 +59,5 @@ export class OutputFile {
 
 async function touch(path: string): Promise<void> {
   checkPathNames(path);
-  await appendFile(path, '');
+  await appendFile(path, '', { mode: privateMode });
 }

@@ -28,7 +28,7 @@ export function defineLabBreak(verb: Command): void {
       const document = challengesDocument(baseUrl);
       const options = globalOptionsOf(verb);
       if (out !== undefined)
-        await writePage(document.html, { out: preparedFile(out), force }, options);
+        await writePage(document.html, { out: preparedFile(out), force, isPublic: true }, options);
       else await serveDocument({ document, fragment, port }, { json: options.json, open });
     });
 }

@@ -46,7 +46,7 @@ export function defineExercise(verb: Command): void {
       const { exerciseDocument } = await import('../../../../lab/page/index.ts');
       const document = exerciseDocument(table, baseUrl);
       if (out !== undefined)
-        await writePage(document.html, { out: preparedFile(out), force }, options);
+        await writePage(document.html, { out: preparedFile(out), force, isPublic: true }, options);
       else await serveDocument({ document, fragment: '', port }, { json: options.json, open });
     });
 }

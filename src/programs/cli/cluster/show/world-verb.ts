@@ -52,19 +52,16 @@ async function showWorld(flags: WorldFlags, command: Command): Promise<void> {
     return serveDocument(served, { json: options.json, open });
   }
   const file = preparedFile(out);
+  const target = { out: file, force, isPublic: true };
   // An output file named index.html is taken to be part of a site, and gets the Raft challenges page beside it. Under
   // any other name, the page must work as a single file.
   if (basename(file) !== 'index.html') {
-    return writePage(pageDocument(lessons, baseUrl).html, { out: file, force }, options);
+    return writePage(pageDocument(lessons, baseUrl).html, target, options);
   }
   const beside = join(dirname(file), challengesFile);
   checkReplaceable({ out: beside, force: force || isChallengesDocument(textOf(beside)) });
-  await writePage(
-    pageDocument(lessons, baseUrl, challengesFile).html,
-    { out: file, force },
-    options,
-  );
-  await savePage(challenges.html, beside);
+  await writePage(pageDocument(lessons, baseUrl, challengesFile).html, target, options);
+  await savePage(challenges.html, { ...target, out: beside });
   if (!options.json) print(`wrote ${beside}`);
 }
 

@@ -10,6 +10,8 @@ export interface PageFlags {
   /** The path to write the HTML page to, or `-` for standard output. */
   readonly out: string;
   readonly force?: boolean;
+  /** True for a page that holds nothing from a cluster, and is made to be published. */
+  readonly isPublic?: boolean;
 }
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE */
@@ -24,7 +26,7 @@ export async function writePage(
     return;
   }
   checkReplaceable(flags);
-  await savePage(page, out);
+  await savePage(page, flags);
   if (json) printJson({ out });
   else print(`wrote ${out}`);
 }
@@ -37,8 +39,8 @@ export function checkReplaceable({ out, force }: PageFlags): void {
 }
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE */
-export async function savePage(page: string, out: string): Promise<void> {
-  await writeWhole(out, page).catch((error) => {
+export async function savePage(page: string, { out, isPublic = false }: PageFlags): Promise<void> {
+  await writeWhole(out, page, { isPublic }).catch((error) => {
     throw unwritableError(`write ${out}`, error, 'choose a file in a folder that you may write to');
   });
 }
