@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { isWindows } from '../../../src/node/platform/system.ts';
 import { withConfigFile } from '../../../src/programs/cli/leto/config-file.ts';
@@ -12,19 +12,12 @@ import { temporaryFolder } from '../../helpers/resources.ts';
 import { textEncodings } from '../../helpers/text-encodings.ts';
 
 /** Returns the settings that result from a command line and a settings file with this text. */
-function read(
-  t: TestContext,
-  text: string | Buffer,
-  line = '',
-  warnings: string[] = [],
-): Record<string, string> {
+function read(t: TestContext, text: string | Buffer, line = ''): Record<string, string> {
   const file = join(temporaryFolder(t), 'leto.conf');
   writeFileSync(file, text);
   const flags = parseFlags(['-config', file, ...line.split(' ').filter((word) => word !== '')]);
   assert.ok(flags);
-  const { config, ...settings } = Object.fromEntries(
-    withConfigFile(flags, (text) => warnings.push(text)),
-  );
+  const { config, ...settings } = Object.fromEntries(withConfigFile(flags));
   assert.equal(config, file);
   return settings;
 }
@@ -40,6 +33,8 @@ test('a command-line flag overrides the settings file', (t) => {
 });
 
 const refusals: readonly [text: string, message: RegExp][] = [
+  ['requirepass sesame', /:1: there is no setting requirepass; put the password in a file/],
+  ['sesame', /leto\.conf:1: there is no such setting; leto -h lists the flags$/],
   ['id id1\nraftbnd :1', /leto\.conf:2: there is no setting raftbnd; the nearest is raftbind$/],
   ['[leto]', /leto\.conf:1: this is not a setting; write a name and its value/],
   ['raftdir "data', /leto\.conf:1: the value begins with a quote but does not end with one/],
@@ -55,7 +50,10 @@ const refusals: readonly [text: string, message: RegExp][] = [
   [`id ${'x'.repeat(9000)}`, /leto\.conf:1: the line is longer than 8192 characters$/],
   ['id id1\n\nid id2', /leto\.conf:3: id is set twice$/],
   ['listen', /leto\.conf:1: flag needs an argument: -listen; leto -h lists the flags$/],
-  ['v perhaps', /leto\.conf:1: invalid boolean value "perhaps" for -v; leto -h lists the flags$/],
+  [
+    'v perhaps',
+    /leto\.conf:1: invalid boolean value for -v; it must be true or false; leto -h lists the flags$/,
+  ],
   ['config other.conf', /leto\.conf:1: a file of settings cannot name another one$/],
 ];
 
@@ -91,7 +89,10 @@ const spellings: Readonly<Record<string, readonly string[]>> = {
   'a#b=c': ['raftdir a#b=c'],
   "Bob's $data": ["raftdir 'Bob's $data'"],
   '//server/share': ['raftdir //server/share'],
-  'C:\\my data\\new\\': ['raftdir C:\\my data\\new\\', 'raftdir: "C:\\my data\\new\\"'],
+  'C:\\my data\\new\\': [
+    "raftdir 'C:\\my data\\new\\'",
+    ...(sep === '\\' ? ['raftdir C:\\my data\\new\\', 'raftdir: "C:\\my data\\new\\"'] : []),
+  ],
   [join(homedir(), 'no such data')]: ['raftdir ~/no such data', 'raftdir "$HOME/no such data"'],
 };
 
@@ -124,6 +125,17 @@ function putFile(path: string): void {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, '');
 }
+
+test('a path with the backslashes of Windows is refused elsewhere, unless it exists', (t) => {
+  workIn(t);
+  if (sep === '/')
+    assert.throws(
+      () => read(t, 'raftdir data\\n1'),
+      /leto\.conf:1: raftdir has a backslash.*; write \//,
+    );
+  mkdirSync('data\\n1', { recursive: true });
+  assert.deepEqual(read(t, 'raftdir data\\n1'), { raftdir: 'data\\n1' });
+});
 
 test('a settings file is refused while node data lies in a folder named after the whole rest of its line', (t) => {
   workIn(t);

@@ -38,10 +38,7 @@ const switchWords = new Map([
  * Adds the settings from the -config file to the command-line flags, which take precedence. Expands `~` in all paths.
  * @throws {LetoError} LETO_BAD_OPTION, with the line of the file; LETO_DATA_FOREIGN when the file is for a newer build
  */
-export function withConfigFile(
-  typed: FlagValues,
-  warn: (warning: string) => void = () => {},
-): FlagValues {
+export function withConfigFile(typed: FlagValues): FlagValues {
   const given = withUserPaths(typed);
   const file = given.get('config');
   if (file === undefined) return given;
@@ -59,11 +56,7 @@ export function withConfigFile(
     if (name === 'raftdir' && !given.has(name)) checkLiteralFolder(line.written, line);
     if (name === 'version') checkVersion(line.value);
     else if (!isPathFlag(name)) settings.set(name, settingOf(line));
-    else
-      settings.set(
-        name,
-        given.get(name) ?? pathOfSetting(line, (text) => warn(`${line.place}: ${text}`)),
-      );
+    else settings.set(name, given.get(name) ?? pathOfSetting(line));
   };
   for (const line of lines) {
     try {

@@ -1,8 +1,8 @@
 /** Resolves the paths in the flags of `leto`, whether given on the command line or in a settings file. */
 
+import { existsSync } from 'node:fs';
 import { resolve, sep } from 'node:path';
 import { badOption } from '../../../core/base/index.ts';
-import { shownWord } from '../../../core/control/index.ts';
 import { expandHome, userPath } from '../../../node/platform/index.ts';
 import { holdsNodeData } from '../../../node/runtime/index.ts';
 import type { SettingLine } from './config-syntax.ts';
@@ -26,13 +26,16 @@ export function withUserPaths(given: FlagValues): FlagValues {
  * Resolves the path in a line of a settings file. A malformed line is rejected, so that a typo never creates a folder.
  * @throws {LetoError} LETO_BAD_OPTION
  */
-export function pathOfSetting(line: SettingLine, warn: (warning: string) => void): string {
+export function pathOfSetting(line: SettingLine): string {
   const mistake = line.mistake ?? likelyMistakeIn(line);
   if (mistake !== null) throw badOption(mistake);
   const path = userPath(line.value);
-  if (sep !== '\\' && path.includes('\\'))
-    warn(`"${path}" has a backslash, which does not separate folders on this system`);
-  return path;
+  const isFromWindows = sep !== '\\' && path.includes('\\') && line.quotes !== 'single';
+  // With settings and data copied from Windows, the node would start empty beside its data.
+  if (!isFromWindows || existsSync(path)) return path;
+  throw badOption(
+    `${line.name} has a backslash, which does not separate folders on this system; write /, or put the value in single quotes if it is meant literally`,
+  );
 }
 
 /**
@@ -52,9 +55,6 @@ export function checkLiteralFolder(written: string, line: SettingLine): void {
     );
 }
 
-/** Errors name only these, because a password in place of a file's name may have a `$` too. */
-const usualVariables = ['$HOME', '$USER', '$PWD', '%USERPROFILE%', '%APPDATA%'];
-
 /** Returns an error message if the value is a legal path but probably a mistake, such as an unexpanded `$HOME`. */
 function likelyMistakeIn({ name, value, quotes }: SettingLine): string | null {
   if (value === '') return `${name} needs a path; put one that begins with # in quotes`;
@@ -62,8 +62,10 @@ function likelyMistakeIn({ name, value, quotes }: SettingLine): string | null {
   const advice = 'write the full path, or put the value in single quotes if it is meant literally';
   const [variable] =
     /^~[a-z_]\w*(?=\/|$)|\$[a-z_{(]\w*[})]?|%[a-z_]\w*%/i.exec(expandHome(value)) ?? [];
+  // A password in place of its file's name may have a `$` too.
+  const mayBeSecret = /password|secret|key/.test(name);
   if (variable !== undefined)
-    return `${shownWord(variable, usualVariables)} is not expanded; ${advice}`;
+    return `${mayBeSecret ? 'a variable' : variable} is not expanded; ${advice}`;
   if (quotes === 'double') return null;
   const words = value.split(/\s+/).slice(1);
   const flag = words.find((word) =>
