@@ -1,9 +1,13 @@
 /** The program `leto`: one node as a process. leto-node.ts runs the node itself. */
 
-import { endingSignals, reloadSignal } from '../../../node/platform/index.ts';
+import {
+  createOnlyPrivateFiles,
+  endingSignals,
+  reloadSignal,
+} from '../../../node/platform/index.ts';
 import { describeData } from '../../../node/runtime/index.ts';
 import { exitCodeOf, exitCodes } from '../shell/exit-codes.ts';
-import { ignoreLostErrors, onOutputLost, print, printError, reportError } from '../shell/output.ts';
+import { ignoreLostErrors, onOutputLost, print, reportError } from '../shell/output.ts';
 import { exitAtSignals, ProcessShutdown } from '../shell/process-shutdown.ts';
 import { backUp, restore } from './backup.ts';
 import { withConfigFile } from './config-file.ts';
@@ -23,12 +27,9 @@ import {
 } from './plan.ts';
 import { readAgain, type StartSettings } from './read-again.ts';
 
-const privateMask = 0o077;
-
 /** Runs `leto` with `process.argv`. Sets the exit code and lets the process exit naturally. */
 export async function leto(argv: readonly string[]): Promise<void> {
-  // Without this umask, LevelDB would create world-readable files.
-  process.umask(privateMask);
+  createOnlyPrivateFiles();
   // Keep the node running when stdout or stderr can no longer be written.
   ignoreLostErrors();
   onOutputLost((loss) => {
@@ -50,24 +51,20 @@ export async function leto(argv: readonly string[]): Promise<void> {
 async function chooseAction(args: readonly string[]): Promise<() => Promise<void>> {
   const given = parseFlags(args);
   if (!given) return async () => print(usage());
-  const warnings: string[] = [];
-  const flags = withConfigFile(given, (text) => warnings.push(text));
+  const flags = withConfigFile(given);
   checkBeforeIndex(flags);
   checkInit(flags);
   const backupFile = flags.get('backup');
   const restoreFile = flags.get('restore');
   const isCheck = Boolean(flags.get('verify'));
   const isInit = Boolean(flags.get('init'));
-  if (backupFile !== undefined || isCheck || isInit) {
-    exitAtSignals();
-    for (const warning of warnings) printError(warning, 'leto');
-  }
+  if (backupFile !== undefined || isCheck || isInit) exitAtSignals();
   if (backupFile !== undefined) return () => backUp(planBackup(flags, backupFile));
   const storedId = await readStoredId(flags);
   if (restoreFile === undefined && isCheck) return () => verify(planVerify(flags, storedId));
   const plan = planLeto(flags, storedId);
   if (isInit) return async () => print(await initCluster(plan, restoreFile));
-  const run = () => runNode({ given, flags, plan }, warnings);
+  const run = () => runNode({ given, flags, plan });
   if (restoreFile === undefined) return run;
   checkRestore(plan);
   return async () => {
@@ -81,7 +78,7 @@ async function verify({ id, folder }: Pick<LetoPlan, 'id' | 'folder'>): Promise<
 }
 
 /** Runs the node until shutdown. */
-async function runNode(started: StartSettings, warnings: string[]): Promise<void> {
+async function runNode(started: StartSettings): Promise<void> {
   const { plan } = started;
   const { stderr } = process;
   const write = (line: string) => stderr.write(stderr.isTTY ? humanLine(line) : line);
@@ -91,7 +88,7 @@ async function runNode(started: StartSettings, warnings: string[]): Promise<void
   process.on('uncaughtException', (error) => node.crash(error));
   shutdown.setTarget(node);
   if (reloadSignal) process.on(reloadSignal, () => readAgain(started, node, log));
-  for (const warning of [...warnings, ...plan.warnings]) log.warn(`WARNING: ${warning}`);
+  for (const warning of plan.warnings) log.warn(`WARNING: ${warning}`);
   try {
     await Promise.race([node.start(), node.failed]);
     await Promise.race([shutdown.untilRequested(), node.failed]);

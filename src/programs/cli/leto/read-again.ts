@@ -31,7 +31,7 @@ export function readAgain(
   const { id } = started.plan;
   try {
     const warn = (warning: string) => log.warn(`WARNING: ${warning}`);
-    const flags = currentFlags(started, warn);
+    const flags = currentFlags(started);
     const plan = planLeto(flags, id);
     const { protection, level } = plan;
     const exposed = node.isUnprotectedWith(protection)
@@ -49,8 +49,8 @@ export function readAgain(
 }
 
 /** Reads the -config file again. A pipe is empty once it has been read, so its settings from the start still apply. */
-function currentFlags(started: StartSettings, warn: (warning: string) => void): FlagValues {
-  const flags = withConfigFile(started.given, warn);
+function currentFlags(started: StartSettings): FlagValues {
+  const flags = withConfigFile(started.given);
   const file = flags.get('config');
   const addsNothing = flags.size === started.given.size;
   return file !== undefined && addsNothing && statSync(file).isFIFO() ? started.flags : flags;
