@@ -204,7 +204,6 @@ export { presetSpeeds, speedText } from './values/speeds.ts';
 export { refusalOf, type ValueKind } from './values/value-kind.ts';
 export { completeWith, verbCompletions } from './verbs/complete-verb.ts';
 export { isOption, oneOf, type VerbField } from './verbs/fields.ts';
-export { quoteWord } from './verbs/quoting.ts';
 export {
   parseVerbLine,
   parseVerbWords,

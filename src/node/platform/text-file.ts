@@ -99,10 +99,13 @@ export function unreadableError(path: string, kind: FileKind, error: unknown): L
   return fileError('(hidden)', kind, `${problem}; give the name of a file, not its content`);
 }
 
-/** True if the text names a file that exists, or begins with a folder that does. */
+/** A full path in lower case, or a name with a usual ending. A secret in base64 may begin with a slash too. */
+const pathForm = /^(?:\/[a-z_./-]+|.*\.(?:pem|crt|key|txt))$/;
+
+/** True if the text looks like a path, names a file that exists, or begins with a folder that does. */
 function isEvidentPath(text: string): boolean {
   const [folder] = /^(?:[a-z]:)?[\\/]*[^\\/]+(?=[\\/])/i.exec(text) ?? [];
-  return existsSync(folder ?? text) || savedAs(text) !== undefined;
+  return pathForm.test(text) || existsSync(folder ?? text) || savedAs(text) !== undefined;
 }
 
 /** Notepad and TextEdit may have added .txt or .rtf unnoticed, because Explorer and Finder hide extensions. */

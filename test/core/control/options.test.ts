@@ -263,10 +263,10 @@ const refusals: readonly [options: object, message: string][] = [
   [{ speed: 1.1 }, `speed is 1.1; ${speed}`],
   [{ speed: Number.NaN }, `speed is NaN; ${speed}`],
   [{ name: '' }, `the name "" ${name}`],
-  [{ name: '../x' }, `the name "../x" ${name}`],
+  [{ name: '../x' }, `the name "(hidden)" ${name}`],
   [{ name: 'a b' }, `the name "a b" ${name}`],
   [{ name: 'ä' }, `the name "ä" ${name}`],
-  [{ name: 'x'.repeat(65) }, `the name "${'x'.repeat(65)}" ${name}`],
+  [{ name: 'x'.repeat(65) }, `the name "(hidden)" ${name}`],
   [{ dataDir: '' }, 'the data dir has an empty name; name a folder'],
   [{ password: '' }, 'the password is empty'],
 ];

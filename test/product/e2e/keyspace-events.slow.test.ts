@@ -89,7 +89,7 @@ test('a restarted node does not republish keyspace events while it replays its l
 test('startCluster rejects invalid notifyKeyspaceEvents flags with LETO_BAD_OPTION', async (t) => {
   await assert.rejects(start(t, { notifyKeyspaceEvents: 'expired' }), {
     code: 'LETO_BAD_OPTION',
-    message: /^`notifyKeyspaceEvents` is "expired"; use only the letters /,
+    message: /^`notifyKeyspaceEvents` is "\(hidden\)"; use only the letters /,
   });
 });
 

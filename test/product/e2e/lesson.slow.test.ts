@@ -193,7 +193,7 @@ test('`lesson` exits with code 2 if the lesson is unknown, or if it needs keyboa
   assert.equal(unknown.code, 2);
   assert.match(
     unknown.stderr,
-    /^leto-cluster: there is no lesson paxos; choose one of basics, .*\n$/,
+    /^leto-cluster: there is no lesson \(hidden\); choose one of basics, .*\n$/,
   );
   const child = program.start('lesson', 'election', '--name', 'nobody');
   let stderr = '';

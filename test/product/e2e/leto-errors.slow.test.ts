@@ -149,7 +149,7 @@ test('leto -h prints the usage, and an unknown flag exits with code 2 and a one-
   assert.equal(await wrong.ended(), 2);
   assert.match(
     wrong.log,
-    /^leto: flag provided but not defined: -wrong; leto -h lists the flags\n$/,
+    /^leto: flag provided but not defined: -w\.\.\. \(argument \d+\); leto -h lists the flags\n$/,
   );
   assert.equal(wrong.stdout, '');
 });

@@ -53,18 +53,23 @@ for (const line of spellings) {
 
 const refusals: readonly [line: string, message: RegExp][] = [
   ['-id', /^flag needs an argument: -id; leto -h lists the flags$/],
-  ['-nonsense', /^flag provided but not defined: -nonsense; leto -h lists the flags$/],
-  ['-id id1 more', /^"more" is not a flag; for a data folder, write \.\/more; leto -h/],
-  ['---id id1', /^"---id" is not a flag; leto -h lists the flags$/],
-  ['-id id1 -v=perhaps', /^invalid boolean value "perhaps" for -v; leto -h lists the flags$/],
+  [
+    '-nonsense',
+    /^flag provided but not defined: -n\.\.\. \(argument 1\); leto -h lists the flags$/,
+  ],
+  ['-jion :1', /^flag provided but not defined: -jion; leto -h/],
+  ['-password sesame', /-password; put the password in a file, and name that with -password-file/],
+  ['-id id1 more', /^argument 3 is not a flag; for a data folder, write \.\/ before it; leto -h/],
+  ['---id id1', /^argument 1 is not a flag; a flag begins with one hyphen or two/],
+  ['-id id1 -v=perhaps', /^invalid boolean value for -v; it must be true or false/],
   ['-v', /^-id is needed/],
-  ['status', /^"status" is not a flag/],
-  ['-p 4001 -v true', /^"true" is not a flag/],
-  ['-p 4002 localhost:4001', /^"localhost:4001" is not a flag/],
-  ['-p 4001 ./a ./b', /^"\.\/a" and "\.\/b" are two data folders/],
+  ['status', /^argument 1 is not a flag/],
+  ['-p 4001 -v true', /^argument 4 is not a flag/],
+  ['-p 4002 localhost:4001', /^argument 3 is not a flag/],
+  ['-p 4001 ./a ./b', /^argument 3 and argument 4 are two data folders/],
   ['-raftdir a ./b', /are two data folders/],
   ['–p 4001 ./a', /^–p has an en dash, .*; type -p$/],
-  ['-p 4001 —jion', /^"—jion" is not a flag/],
+  ['-p 4001 —jion', /^argument 3 is not a flag/],
   ['-p :4001', /^-p is ":4001"; it must be a port from 1 to 65335/],
   ['-p 65336', /^-p is "65336"/],
   ['-p 4001 -http :4002', /give only one of them$/],
@@ -79,7 +84,7 @@ const refusals: readonly [line: string, message: RegExp][] = [
   ['-id id1 -user-password-file a', /^-user-password-file needs -user/],
   ['-id a/b', /^-id is needed/],
   ['-id id1 -listen 5379', /^-listen is "5379"; it must be host:port/],
-  ['-id id1 -join nowhere', /^-join is "nowhere"/],
+  ['-id id1 -join nowhere', /^-join is "\(hidden\)"; it must be host:port/],
   ['-id id1 -listen 0.0.0.0:5379', /^-listen 0\.0\.0\.0:5379 can be reached from .* -insecure$/],
   ['-id id1 -raftbind 10.0.0.7:15379', /^-raftbind .* or add -insecure$/],
   ['-id id1 -raftbind 0.0.0.0:15379 -insecure', /^-advertise is needed/],
@@ -92,7 +97,7 @@ const refusals: readonly [line: string, message: RegExp][] = [
     '-id id1 -password-file /nowhere',
     /^-password-file \/nowhere can't be read \(ENOENT\): no such file$/,
   ],
-  ['-id id1 -http nowhere', /^-http is "nowhere"/],
+  ['-id id1 -http nowhere', /^-http is "\(hidden\)"; it must be host:port/],
   ['-id id1 -follower no', /^-follower is "no"; it must be one of error, readonly, moved, proxy$/],
   ['-id id1 -http 0.0.0.0:80', /^-http .* can read and write all keys; .* -insecure$/],
 ];
@@ -198,5 +203,8 @@ test('-election-timeout and -heartbeat are passed to the node, and rejected if t
     [1000, 2000, 200],
   );
   assert.throws(() => plan('-id a -heartbeat 200'), /needs an election timeout of at least 400/);
-  assert.throws(() => plan('-id a -election-timeout soon'), /-election-timeout is "soon"/);
+  assert.throws(
+    () => plan('-id a -election-timeout soon'),
+    /-election-timeout is "\(hidden\)"; it must be two times/,
+  );
 });

@@ -41,8 +41,8 @@ const freeValue =
 const secretFile = /password|secret|key$/;
 
 function wrongValues(flag: string, placeholder: string): readonly string[] {
-  const isFree = freeValue.test(placeholder) && !secretFile.test(flag);
-  return isFree ? logins : [...passwords, ...logins];
+  if (secretFile.test(flag)) return [...passwords, ...logins];
+  return freeValue.test(placeholder) ? logins : [plain, odd, ...logins];
 }
 
 async function leaksOf(
@@ -134,7 +134,11 @@ async function refusingCluster(t: TestContext, name: string) {
   );
   const view = clusterView(...['n1', 'n2'].map((id) => nodeView(id, { respPort: port })));
   const carryOut = () => Promise.reject(badOption('no'));
-  await serveToVerbs(t, program.clustersHome, fakeCluster({ ...view, name }, { carryOut }).cluster);
+  await serveToVerbs(
+    t,
+    program.clustersHome,
+    fakeCluster({ ...view, cluster: name }, { carryOut }).cluster,
+  );
   return program;
 }
 

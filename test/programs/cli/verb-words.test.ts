@@ -141,7 +141,7 @@ const lines: readonly (readonly [line: string, expected: Intent | RegExp])[] = [
   ['kil leader', /^unknown command 'kil' \(Did you mean kill\?\)$/],
   ['KILL leader', /^unknown command 'KILL' \(Did you mean kill\?\)$/],
   ['lnik n1 n2 --drop 0.3', /^unknown command 'lnik' \(Did you mean link\?\)$/],
-  ['toString', /^unknown command 'toString'; leto-cluster --help lists the subcommands$/],
+  ['toString', /^unknown command '\(hidden\)'; leto-cluster --help lists the subcommands$/],
   ['disk n1 Full', /It must be one of ok, slow, full, failing, lying\. \(Did you mean full\?\)$/],
 ];
 

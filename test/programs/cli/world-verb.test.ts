@@ -93,7 +93,7 @@ test('`lab break` with an unknown challenge fails and lists the valid ones', asy
   const program = programInProcess(t);
   const { code, stderr } = await program.run('lab', 'break', 'votes');
   assert.notEqual(code, 0);
-  assert.match(stderr, /no challenge "votes"; the challenges are vote-restriction, /);
+  assert.match(stderr, /no challenge "\(hidden\)"; the challenges are vote-restriction, /);
 });
 
 test('`lab break` serves the challenge with the given number until Ctrl-C', async (t) => {

@@ -7,7 +7,7 @@ import { didYouMean } from './did-you-mean.ts';
 import { hiddenText } from './secrets.ts';
 
 /** A word as short as `n7` or `-a`, or a number or an address with no more digits in a row than a port has. */
-const harmlessForm = /^(?:.{0,3}|(?!.*\d{6})[\d .,:%+-]{0,21})$/;
+const harmlessForm = /^(?:.{0,3}|(?!.*\d{6})(?:localhost)?[\d .,:%+-]{0,21})$/;
 /** The names under which other programs take a password. */
 const passwordNames = 'pass(?:word|wd|phrase)?|requirepass|masterauth|auth|secret|token';
 const passwordOption = new RegExp(`^(?:-a|-*(?:${passwordNames}))$`, 'i');

@@ -226,7 +226,7 @@ function joinAddressOf(flags: FlagValues, { tls }: LetoProtection): Address {
     );
   const [, secure, place = text] = /^(?:http|redis)(s?):\/\/(.*?)\/?$/i.exec(text) ?? [];
   if (secure && !tls)
-    throw badFlag('join', `is a URL that needs TLS; give -tls-cert, -tls-key and -tls-ca`);
+    throw badFlag('join', `has a scheme which needs TLS; give -tls-cert, -tls-key and -tls-ca`);
   const address = parseAddress(place);
   if (address) return address;
   throw badFlag(
