@@ -8,6 +8,7 @@ import { toLibraryError } from './library-words.ts';
 import { replyFaultsOf } from './lost-replies.ts';
 import { keepAliveDuring } from './open-clusters.ts';
 import { checkOptions } from './options.ts';
+import { checkUnambiguous } from './shared-clusters.ts';
 
 export interface ConnectOptions {
   /** The `name` that was given to `startCluster`, or the `--name` of `leto-cluster up`. The default is `default`. */
@@ -31,6 +32,7 @@ export async function connectCluster(options: ConnectOptions = {}): Promise<Clus
   const { name = defaultClusterName } = checkOptions(options);
   try {
     checkName(name);
+    checkUnambiguous(name);
     return await keepAliveDuring(() => connect(name));
   } catch (error) {
     if (!(error instanceof LetoError)) throw error;

@@ -1,6 +1,6 @@
 /** Lets other processes find a cluster of the library by its name, as they find one of `leto-cluster up`. */
 
-import { thrownMessage } from '../../core/base/index.ts';
+import { badOption, thrownMessage } from '../../core/base/index.ts';
 import { ControlServer, type LocalCluster, serveWithinRun } from '../../engines/cluster/index.ts';
 
 type Release = () => Promise<void>;
@@ -12,6 +12,8 @@ interface Sharing {
 }
 
 const shared = new Map<string, Sharing>();
+/** The open clusters whose name was taken in this process. */
+const namesakes = new Map<object, string>();
 const nameTaken = 'another cluster has that name';
 
 /**
@@ -20,8 +22,10 @@ const nameTaken = 'another cluster has that name';
  */
 export async function shareCluster(cluster: LocalCluster, onDown: () => void): Promise<void> {
   const { name } = cluster;
-  if (shared.has(name))
+  if (shared.has(name)) {
+    if (!cluster.isClosed) namesakes.set(cluster, name);
     return warnNotFound('connectCluster and the subcommands', name, `${nameTaken} in this process`);
+  }
   const opened = openSockets(cluster, onDown);
   shared.set(name, { cluster, opened });
   await opened;
@@ -69,7 +73,17 @@ function warnNotFound(who: string, name: string, why: string): void {
   process.emitWarning(`${who} will not find this cluster as ${name}: ${why}`, 'LetoWarning');
 }
 
+/**
+ * Refuses a name that may mean either of two clusters, because faults and `reset()` would hit the wrong one.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkUnambiguous(name: string): void {
+  if (!namesakes.values().some((other) => other === name)) return;
+  throw badOption(`this process has started two clusters as ${name}; give each its own name`);
+}
+
 export async function unshareCluster(cluster: object): Promise<void> {
+  namesakes.delete(cluster);
   for (const [name, sharing] of shared) {
     if (sharing.cluster !== cluster) continue;
     shared.delete(name);

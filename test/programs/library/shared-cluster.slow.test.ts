@@ -197,11 +197,12 @@ test('a reset() that times out names the node and the reason', async (t) => {
   await cluster.waitForReady();
 });
 
-test('a second cluster with the same name in one process starts with a warning, and the name still refers to the first', async (t) => {
+test('a second cluster with the same name in one process starts with a warning, and connectCluster refuses the name until it closes', async (t) => {
   const first = await start(t, { nodes: 1 });
   const [[warning], second] = await Promise.all([once(process, 'warning'), start(t, { nodes: 1 })]);
   assert.match(warning.message, /as shared: another cluster has that name/);
   assert.equal(await second.client().ping(), 'PONG');
+  await assert.rejects(connect(t), { message: /two clusters as shared; give each its own name/ });
   await second.close();
   assert.equal((await connect(t)).url, first.url);
 });
