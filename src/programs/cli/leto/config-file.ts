@@ -10,7 +10,7 @@
  */
 
 import { badOption, checkFormatVersion, LetoError } from '../../../core/base/index.ts';
-import { nearestWord } from '../../../core/control/index.ts';
+import { isPasswordName, nearestWord, shownWord } from '../../../core/control/index.ts';
 import { readTextFile, typedFileBytesMax } from '../../../node/platform/index.ts';
 import { parseSettingLine, type SettingLine } from './config-syntax.ts';
 import { checkLiteralFolder, isPathFlag, pathOfSetting, withUserPaths } from './flag-paths.ts';
@@ -38,10 +38,7 @@ const switchWords = new Map([
  * Adds the settings from the -config file to the command-line flags, which take precedence. Expands `~` in all paths.
  * @throws {LetoError} LETO_BAD_OPTION, with the line of the file; LETO_DATA_FOREIGN when the file is for a newer build
  */
-export function withConfigFile(
-  typed: FlagValues,
-  warn: (warning: string) => void = () => {},
-): FlagValues {
+export function withConfigFile(typed: FlagValues): FlagValues {
   const given = withUserPaths(typed);
   const file = given.get('config');
   if (file === undefined) return given;
@@ -59,11 +56,7 @@ export function withConfigFile(
     if (name === 'raftdir' && !given.has(name)) checkLiteralFolder(line.written, line);
     if (name === 'version') checkVersion(line.value);
     else if (!isPathFlag(name)) settings.set(name, settingOf(line));
-    else
-      settings.set(
-        name,
-        given.get(name) ?? pathOfSetting(line, (text) => warn(`${line.place}: ${text}`)),
-      );
+    else settings.set(name, given.get(name) ?? pathOfSetting(line));
   };
   for (const line of lines) {
     try {
@@ -93,7 +86,7 @@ function knownName(written: string): string {
 
 function checkVersion(text: string): void {
   if (!versionForm.test(text))
-    throw badOption(`version is "${text}"; write: version ${configVersion}`);
+    throw badOption(`version is "${shownWord(text)}"; write: version ${configVersion}`);
 }
 
 function settingOf({ name, value, mistake }: SettingLine): string {
@@ -101,6 +94,12 @@ function settingOf({ name, value, mistake }: SettingLine): string {
   const isSwitch = flags.some((flag: Flag) => flag.name === name && !flag.argument);
   const parsed = parseSetting(name, (isSwitch && switchWords.get(value.toLowerCase())) || value);
   if (parsed !== null) return parsed;
+  if (isPasswordName(name))
+    throw badOption(
+      `there is no setting ${name}; put the password in a file, and name that with password-file`,
+    );
+  if (shownWord(name, flagNames) !== name)
+    throw badOption('there is no such setting; leto -h lists the flags');
   const nearest = nearestWord(name.toLowerCase(), flagNames);
   throw badOption(`there is no setting ${name}; the nearest is ${nearest}`);
 }
