@@ -71,6 +71,7 @@ export class DataCopy {
       for await (const commands of this.#pipelines('checking', total))
         await target.dryRun(commands);
       this.#checkOmissions();
+      await source.confirm?.();
     }
     await target.begin(source);
     for await (const commands of this.#pipelines('copying', total)) {
@@ -78,6 +79,7 @@ export class DataCopy {
       await target.write(commands);
     }
     const expired = await target.finish();
+    await source.confirm?.();
     const omitted = this.#omissionTexts().map((text) => `left out ${text}`);
     const warnings = [...omitted, ...source.warnings, ...target.warnings];
     return { ...this.#counts, expired, warnings };

@@ -15,6 +15,7 @@ import {
 import {
   type CommandWords,
   copyError,
+  longAgo,
   pieceBytesMax,
   pieceElementsMax,
   quotedName,
@@ -37,12 +38,10 @@ interface Head {
 const keyAttemptsMax = 5;
 /** The assumed size of an element when the server does not answer MEMORY USAGE. */
 const elementBytesDefault = 256;
-/** A PEXPIREAT time in the past, used to delete a key from the target if it vanished while being read. */
-const longAgo = '1';
 
 export class KeyReader {
-  /** The number of keys whose type or length changed while they were being read. */
-  changedCount = 0;
+  /** True once a key changed its type or length while it was being read. One that vanished may have expired. */
+  hasSeenChange = false;
   hasFieldTtls = false;
   #hasExpiryDates = false;
   readonly #source: Responder;
@@ -61,13 +60,13 @@ export class KeyReader {
   async *read(keys: readonly ByteString[], attempt = 1): Steps {
     const again: ByteString[] = [];
     for (const batch of inBatches(await this.#measure(keys))) {
+      this.hasSeenChange ||= attempt > 1;
       const heads = await this.#readHeads(batch);
       for (const [at, found] of batch.entries()) {
         try {
           yield* this.#readKey(found, heads[at] as Head);
         } catch (error) {
           if (!(error instanceof KeyChanged)) throw error;
-          this.changedCount += 1;
           yield [['PEXPIREAT', found.key, longAgo]];
           again.push(found.key);
         }
@@ -138,21 +137,22 @@ export class KeyReader {
     const form = valueForms.get(type);
     if (!form && type !== 'stream') return yield [{ what: `keys of type ${type}`, name: key }];
     yield [['DEL', key]];
-    let isHeadAll = false;
-    if (form) isHeadAll = yield* this.#readValue(found, form, head.reply);
-    else if ((yield* readStream(this.#source, found)) !== found.length) this.changedCount += 1;
+    const { length, isHeadAll } = form
+      ? yield* this.#readValue(found, form, head.reply)
+      : { length: yield* readStream(this.#source, found), isHeadAll: false };
     const [expiry] = isHeadAll
       ? [head.expiry]
       : this.#expiriesIn(await this.#source.askAll(this.#expiryRequests([key])));
+    this.hasSeenChange ||= length !== found.length && expiry !== longAgo;
     if (expiry) yield [['PEXPIREAT', key, expiry]];
   }
 
-  /** Yields the commands that recreate a value, chunk by chunk. Returns true if the first chunk was the whole value. */
+  /** Yields the commands that recreate a value, chunk by chunk. `isHeadAll` is true if it had only one chunk. */
   async *#readValue(
     found: FoundKey,
     form: PieceForm,
     first: RespReply | undefined,
-  ): Steps<boolean> {
+  ): Steps<{ length: number; isHeadAll: boolean }> {
     const { key, type } = found;
     let reply = checkKeyReply(this.#source, form.request(found, '0'), first);
     let [cursor, count, isOmitted] = ['0', 0, false];
@@ -170,8 +170,7 @@ export class KeyReader {
       reply = await askAboutKey(this.#source, form.request(found, cursor));
     }
     if (count === 0 && type !== 'string') throw new KeyChanged();
-    if (count !== found.length) this.changedCount += 1;
-    return cursor === '0';
+    return { length: count, isHeadAll: cursor === '0' };
   }
 
   async #haveTtls(key: ByteString, words: readonly ByteString[]): Promise<boolean> {

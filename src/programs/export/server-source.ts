@@ -1,10 +1,17 @@
 /** Reads all data from a running server or a cluster's snapshot, using only ordinary client commands. */
 
+import { KeyDigests } from './key-digests.ts';
 import { KeyReader } from './key-reader.ts';
 import { RedisServer } from './redis-server.ts';
 import { type InfoFields, replyFields, replyItems, replyNumber, replyText } from './replies.ts';
 import { askOrFail, errorOf, keysByDatabase, type Responder } from './responder.ts';
-import { changedBetween, readState } from './source-state.ts';
+import {
+  changedBetween,
+  countIn,
+  doubtAboutLag,
+  readState,
+  type SourceState,
+} from './source-state.ts';
 import {
   type CopySource,
   type CopyStep,
@@ -14,6 +21,8 @@ import {
 } from './steps.ts';
 
 const databaseCountDefault = 16;
+const changedText = 'changed while it was read; stop the clients that write to it';
+const unlistedText = 'did not yield all the keys that it has counted';
 
 export class ServerSource implements CopySource {
   readonly label: string;
@@ -21,14 +30,22 @@ export class ServerSource implements CopySource {
   readonly clockAheadMs: number;
   warnings: readonly string[] = [];
   readonly #responder: Responder;
-  #firstState: InfoFields | undefined;
+  /** Null unless a copy must be refused if the data changes, or may be incomplete. */
+  readonly #digests: KeyDigests | null;
+  #firstState: SourceState | undefined;
+  /** True if the server's counters show that nothing was written during the latest reading. */
+  #wasQuiet = false;
 
-  /** `responder` is a running server, or a snapshot, whose data and clock never change. */
-  constructor(responder: Responder, clockAheadMs: number) {
+  /**
+   * `responder` is a running server, or a snapshot, whose data and clock never change. With `allowsInexact`, a server
+   * that changes, or that may lack data, only causes a warning.
+   */
+  constructor(responder: Responder, clockAheadMs: number, allowsInexact = false) {
     this.label = responder.label;
     this.isLive = responder instanceof RedisServer;
     this.clockAheadMs = clockAheadMs;
     this.#responder = responder;
+    this.#digests = this.isLive && !allowsInexact ? new KeyDigests() : null;
   }
 
   async countKeys(): Promise<number> {
@@ -36,13 +53,27 @@ export class ServerSource implements CopySource {
   }
 
   async *read(): Steps {
+    for await (const steps of this.#readAll()) {
+      if (this.#digests?.add(steps)) throw this.#inexact(changedText);
+      yield steps;
+    }
+    if (this.#digests?.end(Date.now() + this.clockAheadMs)) throw this.#inexact(changedText);
+  }
+
+  /** Where the counters prove nothing, a further reading does: two equal readings have the data of one moment. */
+  async confirm(): Promise<void> {
+    if (!this.#digests || this.#wasQuiet) return;
+    for await (const _ of this.read());
+  }
+
+  async *#readAll(): Steps {
     const source = this.#responder;
     const reader = await KeyReader.of(source);
     // Libraries come before the state to compare with, because a leto node logs FUNCTION LIST like a write.
-    yield await this.#readLibraries(await this.#readState());
+    yield await this.#readLibraries((await this.#readState()).info);
     const before = await this.#readState();
     const counts = await keysByDatabase(source);
-    yield* this.#findUnreadable(before, counts.length, reader);
+    yield* this.#findUnreadable(before.info, counts.length, reader);
     let [unlisted, expiring, hasGrown] = [0, 0, false];
     for (const [database, announced] of counts.entries()) {
       if (announced === 0) continue;
@@ -53,36 +84,50 @@ export class ServerSource implements CopySource {
       // Count again, because DBSIZE includes expired keys until SCAN deletes them. A replica or paused server keeps them.
       const left = replyNumber(await askOrFail(source, ['DBSIZE']));
       unlisted += Math.max(0, Math.min(announced, left) - listed);
-      expiring += Number(/expires=(\d+)/.exec(before.get(`db${database}`) ?? '')?.[1] ?? 0);
-      hasGrown ||= Math.max(listed, left) > announced;
+      expiring += countIn(before.info.get(`db${database}`), 'expires');
+      hasGrown ||= left > announced;
     }
     const after = await this.#readState();
-    const hasChanged = hasGrown || reader.changedCount > 0 || changedBetween(before, after);
-    if (this.isLive ? hasChanged === false && unlisted > expiring : hasChanged || unlisted > 0)
-      throw copyError(`${this.label} did not yield all the keys that it has counted`);
-    if (this.isLive) this.warnings = this.#doubts(after, hasChanged, unlisted);
+    const hasChanged = hasGrown || reader.hasSeenChange || changedBetween(before, after);
+    this.#judge(hasChanged, unlisted, expiring);
+    if (this.isLive) this.warnings = this.#doubts(after.info, hasChanged, unlisted);
   }
 
-  async #readState(): Promise<InfoFields> {
-    if (!(this.#responder instanceof RedisServer)) return new Map();
-    const state = await readState(this.#responder, this.#firstState);
+  /** `unlisted` keys were counted but not listed. That is normal for those of the `expiring` keys that are due. */
+  #judge(hasChanged: boolean | null, unlisted: number, expiring: number): void {
+    this.#wasQuiet = hasChanged === false;
+    if (this.#digests && hasChanged) throw this.#inexact(changedText);
+    if (this.#digests && !this.#wasQuiet && unlisted > expiring)
+      throw this.#inexact(`${unlistedText}; stop the clients that write to it, and allow INFO`);
+    if (this.isLive ? this.#wasQuiet && unlisted > expiring : hasChanged || unlisted > 0)
+      throw copyError(`${this.label} ${unlistedText}`);
+  }
+
+  async #readState(): Promise<SourceState> {
+    const server = this.#responder;
+    if (!(server instanceof RedisServer)) return { info: new Map(), writeCalls: null };
+    const state = await readState(server, this.#firstState);
+    const doubt = this.#digests && !this.#firstState && (await doubtAboutLag(server, state));
+    if (doubt) throw this.#inexact(doubt);
     this.#firstState ??= state;
     return state;
   }
 
-  #doubts(state: InfoFields, hasChanged: boolean | null, unlisted: number): string[] {
-    const role = state.get('role');
+  #inexact(reason: string): Error {
+    return copyError(
+      `${this.label} ${reason}, or add --allow-inexact to accept missing, outdated or doubled data`,
+    );
+  }
+
+  #doubts(info: InfoFields, hasChanged: boolean | null, unlisted: number): string[] {
+    const accepted = [
+      hasChanged && 'changed while it was read, so the copy is not of one moment',
+      hasChanged === null && 'may have changed while it was read',
+      info.get('role') !== 'master' && "may be a replica that lacks its master's latest writes",
+    ];
     return [
-      hasChanged &&
-        'changed while it was read, so the copy is not of one moment; for an exact copy, stop its writers and import again',
-      hasChanged === null &&
-        'does not show whether it changed while it was read, so the copy is not verified; allow INFO and COMMAND',
+      ...(this.#digests ? [] : accepted),
       unlisted > 0 && `did not list ${unlisted} of its keys, which are expired, deleted or hidden`,
-      role === 'slave' && "is a replica, so the copy may lack its master's latest writes",
-      role === 'slave' &&
-        !state.has('master_link_status') &&
-        'does not show whether its link to its master is up, so it may lack data; allow INFO',
-      !role && 'does not show whether it is a replica, which may lack data; allow INFO or HELLO',
     ].flatMap((doubt) => (doubt ? `${this.label} ${doubt}` : []));
   }
 

@@ -126,10 +126,14 @@ export class ServerTarget implements CopyTarget {
 
   describeRemains(): string {
     if (!this.#hasWritten) return `${this.label} was not changed`;
-    return (
-      `${this.label} holds an incomplete copy: ${this.#confirmedKeys} keys were confirmed, and others may be half written or lack their TTL; ` +
-      'run the command again with --force to complete it'
-    );
+    const remains = `${this.label} holds an incomplete copy: ${this.#confirmedKeys} keys were confirmed, and others may be half written or lack their TTL`;
+    const isFile = this.#source.clockAheadMs === null;
+    if (isFile) return `${remains}; run the command again with --force to complete it`;
+    // A key that has left the source would stay in the target, so a job that was moved would be there twice.
+    const stale = 'keys that the source has deleted since';
+    return this.#mayHoldData
+      ? `${remains}; run the command again with --force, and delete the copied ${stale}`
+      : `${remains}; empty it with FLUSHALL and FUNCTION FLUSH and run the command again, because --force would keep ${stale}`;
   }
 
   get #shiftMs(): number {

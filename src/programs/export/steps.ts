@@ -35,6 +35,8 @@ export interface CopySource {
   countKeys(): Promise<number>;
   /** Yields all data in pieces of bounded size, from the beginning at each call. */
   read(): AsyncIterable<readonly CopyStep[]>;
+  /** Throws unless the data is still what the latest `read` yielded. Called before and after the target is written. */
+  confirm?(): Promise<void>;
   /** Warnings for the user from the latest `read`. */
   readonly warnings: readonly string[];
 }
@@ -52,6 +54,9 @@ export interface CopyTarget {
   describeRemains(): string;
   readonly warnings: readonly string[];
 }
+
+/** A PEXPIREAT time in the past, used to delete a key from the target if it vanished while being read. */
+export const longAgo = '1';
 
 /** The approximate size limit of one read, one command or one pipeline. A single element may be larger. */
 export const pieceBytesMax = 1024 ** 2;

@@ -57,8 +57,8 @@ async function open(t: TestContext, changed: Replies = {}, login: Partial<Server
 }
 
 /** Returns the steps and the warnings of one reading. */
-async function readingOf(server: RedisServer): Promise<string> {
-  const source = new ServerSource(server, 0);
+async function readingOf(server: RedisServer, allowsInexact = false): Promise<string> {
+  const source = new ServerSource(server, 0, allowsInexact);
   const found: string[] = [];
   for await (const steps of source.read())
     found.push(...steps.map((step) => Object.values(step).join(' ')));
@@ -111,20 +111,28 @@ test('two servers share their data if they have the same replication id, leader 
 test('a source reports all that may be missing from its copy', async (t) => {
   const info = (more: string) => ({ INFO: `${usual.INFO} ${more}` });
   const calls = (flag: string) => ({
-    'INFO commandstats': inTurn('cmdstat_a:1', 'cmdstat_a:1', 'cmdstat_a:2'),
+    INFO: 'role:master',
+    'INFO commandstats': inTurn('cmdstat_a:calls=1', 'cmdstat_a:calls=1', 'cmdstat_a:calls=2'),
     'COMMAND INFO a': [['a', 1, [flag]]],
   });
   const cases: readonly (readonly [Replies, RegExp])[] = [
     [{}, /^$/],
     [calls('readonly'), /^$/],
-    [calls('write'), /^it changed while it was read.*$/],
-    [{ INFO: undefined }, /^it does not show whether it changed.*\n.*whether it is a replica.*$/],
-    [info('role:slave master_link_status:up'), /^it is a replica, so .*$/],
-    [{ INFO: undefined, HELLO: { role: 'replica' } }, /whether its link to its master is up/],
+    [calls('write'), /Error: it changed while it was read.* --allow-inexact/],
+    [{ INFO: undefined }, /Error: it does not show whether it is a replica/],
+    [{ INFO: undefined, HELLO: { role: 'replica' } }, /Error: .*whether it is up to date/],
+    [
+      info('role:slave slave_repl_offset:7 master_last_io_seconds_ago:20'),
+      /Error: it is a replica that has not heard from its master/,
+    ],
     [info('role:slave master_link_status:down'), /Error: .*link to its master is down/],
-    [{ INFO: inTurn('run_id:a', 'run_id:a', 'run_id:b') }, /Error: it restarted/],
+    [
+      { INFO: inTurn(...['a', 'a', 'b'].map((id) => `role:master run_id:${id}`)) },
+      /Error: it restarted/,
+    ],
     [{ DBSIZE: 2, ...info('db0:keys=2,expires=2') }, /^SELECT 0\nit did not list 2 of its keys.*$/],
     [{ DBSIZE: 2, ...info('db0:keys=2,expires=1') }, /Error: it did not yield all the keys/],
+    [{ DBSIZE: 2, INFO: undefined, HELLO: { role: 'master' } }, /Error: it did not yield all/],
     [{ FUNCTION: undefined, ...info('redis_version:6.2') }, /^$/],
     [{ FUNCTION: undefined, ...info('number_of_libraries:0') }, /^$/],
     [{ FUNCTION: undefined, ...info('redis_version:7.0') }, /^functions, which/],
@@ -140,20 +148,37 @@ test('a source reports all that may be missing from its copy', async (t) => {
     assert.match(await readingOf(await open(t, replies)).catch(String), expected);
 });
 
-test('without a count of writes, the count of unsaved changes tells of a change, unless a save has reset it', () => {
-  const state = (unsaved: number, more = {}) =>
-    new Map(Object.entries({ rdb_changes_since_last_save: `${unsaved}`, ...more }));
-  const later = [
-    state(5),
-    state(6),
-    state(4),
-    state(5, { rdb_saves: '1' }),
-    state(5, { evicted_keys: '1' }),
-  ];
-  assert.deepEqual(
-    later.map((after) => changedBetween(state(5), after)),
-    [false, true, null, null, true],
-  );
+test("a server's counters prove a change, prove that there was none, or leave it open", () => {
+  const fieldsOf = (text: string) =>
+    text.split(' ').map((field) => field.split(':') as [string, string]);
+  const state = (info: string, calls: string | null) => ({
+    info: new Map(fieldsOf(info.replace('unsaved', 'rdb_changes_since_last_save'))),
+    writeCalls:
+      calls === null
+        ? null
+        : new Map(fieldsOf(calls).map(([name, count]) => [name, Number(count)])),
+  });
+  const [replica, log] = ['role:slave db0:expires=1', 'raft_last_log_index'];
+  const cases = [
+    ['unsaved:5', 'unsaved:5', 'set:1', false],
+    ['unsaved:5', 'unsaved:0', 'set:1', false],
+    ['unsaved:5', 'unsaved:5', null, null],
+    ['unsaved:5', 'unsaved:6', null, true],
+    ['unsaved:5', 'unsaved:0', 'set:2', true],
+    ['unsaved:5', 'unsaved:5 rdb_saves:1', 'set:2', true],
+    ['unsaved:5', 'unsaved:5', 'set:1 brpop:1', null],
+    ['unsaved:5', 'unsaved:0', 'set:0', null],
+    ['total_commands_processed:9', 'total_commands_processed:2', 'set:1', null],
+    ['evicted_keys:0', 'evicted_keys:1', 'set:1', true],
+    [`${replica} unsaved:5`, `${replica} unsaved:6`, 'set:1 del:1', null],
+    [`${replica} unsaved:5`, `${replica} unsaved:6`, 'set:2', true],
+    [`${log}:5`, `${log}:5`, null, false],
+    [`${log}:5`, `${log}:6`, 'set:1', true],
+    [`${log}:5 db0:expires=1`, `${log}:6`, 'set:1', null],
+    [`${log}:5 raft_current_term:1`, `${log}:6 raft_current_term:2`, 'set:1', null],
+  ] as const;
+  for (const [before, after, calls, expected] of cases)
+    assert.equal(changedBetween(state(before, 'set:1'), state(after, calls)), expected, after);
 });
 
 test('dates are shifted if the clocks of source and target differ by more than 100 ms', async (t) => {
@@ -281,11 +306,12 @@ test("data may fill a target's databases, memory and largest value, but not exce
   await assert.rejects(check(node, [['SET', 'k', 'x'], ...largest]), /"k" holds a value .* 64 MiB/);
 });
 
-test('a list that grows while it is read causes a warning, and one that keeps vanishing is given up', async (t) => {
+test('a list that grows while it is read is refused or causes a warning, and one that keeps vanishing is given up', async (t) => {
   const list = { DBSIZE: 1, SCAN: ['0', ['k']], TYPE: 'list', LLEN: 1, MEMORY: 1, PEXPIRETIME: -1 };
-  const read = async (items: string[]) =>
-    readingOf(await open(t, { ...list, 'LRANGE k 0 511': items }));
+  const read = async (items: string[], allowsInexact = false) =>
+    readingOf(await open(t, { ...list, 'LRANGE k 0 511': items }), allowsInexact);
   assert.equal(await read(['a']), 'SELECT 0\nDEL k\nRPUSH k a');
-  assert.match(await read(['a', 'b']), /it changed while it was read/);
+  await assert.rejects(read(['a', 'b']), /it changed while it was read/);
+  assert.match(await read(['a', 'b'], true), /it changed while it was read/);
   await assert.rejects(read([]), /"k" changes whenever it is read/);
 });

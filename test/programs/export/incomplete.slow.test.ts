@@ -4,37 +4,25 @@
  */
 
 import assert from 'node:assert/strict';
-import { type TestContext, test } from 'node:test';
-import { DataCopy, ServerSource, ServerTarget } from '../../../src/programs/export/index.ts';
+import { test } from 'node:test';
 import { until } from '../../helpers/leto.ts';
 import { reservePorts } from '../../helpers/ports.ts';
 import { missing } from '../../helpers/tools.ts';
-import { openServer, type Rewrite, startProgram, startProxy, startRedis } from './servers.ts';
+import {
+  copy,
+  denying,
+  openServer,
+  type Rewrite,
+  startProgram,
+  startProxy,
+  startRedis,
+} from './servers.ts';
 
 const skip = missing('redis-server');
-const options = { skipsUnsupported: false, onProgress: () => {} };
 const exact = /^copied 2$/;
-const changed = /^copied 2; it changed while/;
-const unverified = /^copied 2; it does not show whether it changed/;
+const changed = /it changed while .* --allow-inexact .*; the target (was not changed|holds an inc)/;
 const refused = (why: string) => new RegExp(`${why}.*; the target was not changed$`);
 const library = "#!lua\tname=shop\nredis.register_function('one',function()end)";
-
-/** Returns the number of keys and the warnings, or the error. */
-async function copy(t: TestContext, from: number, to: number): Promise<string> {
-  try {
-    const source = new ServerSource(await openServer(t, from), 0);
-    const target = await ServerTarget.open(await openServer(t, to, 'the target'), true);
-    const { keys, warnings } = await new DataCopy(source, target, options).run();
-    return [`copied ${keys}`, ...warnings].join('; ');
-  } catch (error) {
-    return String(error);
-  }
-}
-
-function denying(pattern: RegExp): Rewrite {
-  const denial = ['EVAL', "return {err='ERR not in your plan'}", '0'];
-  return (line) => (pattern.test(line) ? denial : null);
-}
 
 interface Case {
   /**
@@ -54,31 +42,31 @@ const cases: Record<string, Case> = {
     meanwhile: 'SAVE',
     says: exact,
   },
-  'warns about a concurrent write to the source even if SAVE follows the write': {
+  'fails after a concurrent write to the source even if SAVE follows the write': {
     meanwhile: 'SET a 2; SAVE',
     says: changed,
   },
-  'warns about a concurrent write even after SAVE and CONFIG RESETSTAT': {
+  'fails after a concurrent write even after SAVE and CONFIG RESETSTAT': {
     meanwhile: 'SET a 2; SAVE; CONFIG RESETSTAT',
     says: changed,
   },
-  'warns about a concurrent write when INFO commandstats is denied': {
+  'fails after a concurrent write when INFO commandstats is denied': {
     meanwhile: 'SET a 2',
     proxy: denying(/^INFO c/),
     says: changed,
   },
-  'warns that it cannot detect changes after a SAVE when COMMAND is denied': {
+  'verifies a source that saves when COMMAND is denied': {
     meanwhile: 'SAVE',
     proxy: denying(/^COMMAND/),
-    says: unverified,
+    says: exact,
   },
-  'warns that it cannot detect changes when INFO is denied': {
+  'verifies a source when INFO is denied': {
     proxy: denying(/^INFO/),
-    says: unverified,
+    says: exact,
   },
-  'warns that the source may be a replica when INFO and HELLO are denied': {
+  'fails because the source may be a replica when INFO and HELLO are denied': {
     proxy: denying(/^(INFO|HELLO)/),
-    says: /whether it is a replica/,
+    says: refused('whether it is a replica'),
   },
   'succeeds when all optional commands are denied': {
     proxy: denying(/^(RAFT|HELLO|CONFIG|SELECT|FUNCTION|FT|HPTTL|PEXPIRETIME|TIME|MEMORY|COMMAND)/),
@@ -110,7 +98,7 @@ const cases: Record<string, Case> = {
     proxy: (line) => (line.startsWith('SCAN') ? [...line.split(' '), 'MATCH', 'a'] : null),
     says: refused('did not yield all'),
   },
-  'warns when XRANGE returns only part of a stream': {
+  'fails when XRANGE returns only part of a stream': {
     source: 'DEL b; XADD b * f 1; XADD b * f 2',
     proxy: (line) => (line.startsWith('XRANGE') ? line.split(' ').with(-1, '1') : null),
     says: changed,
@@ -158,14 +146,21 @@ for (const [name, { source, target, meanwhile, proxy, says }] of Object.entries(
     });
     const outcome = await copy(t, port, to.port);
     assert.match(outcome, says);
-    assert.equal(await to.client.dbsize(), outcome.startsWith('copied') ? '2' : '0');
+    if (!outcome.includes('incomplete copy'))
+      assert.equal(await to.client.dbsize(), outcome.startsWith('copied') ? '2' : '0');
   });
 }
 
-test('copying data warns that the source is a Redis replica, and fails if the replica reports that its master is down', {
+test('copying data from a replica succeeds only if it shows that it hears from its master', {
   skip,
 }, async (t) => {
-  const master = await startRedis(t, '--repl-diskless-sync', 'no');
+  const master = await startRedis(
+    t,
+    '--repl-diskless-sync',
+    'no',
+    '--repl-ping-replica-period',
+    '1',
+  );
   const [replica, to] = [await startRedis(t), await startRedis(t)];
   const deadPort = await reservePorts(1);
   await master.client.set('a', 1);
@@ -173,9 +168,9 @@ test('copying data warns that the source is a Redis replica, and fails if the re
   assert.match(await copy(t, replica.port, to.port), refused('master is down'));
   await replica.client.replicaof('127.0.0.1', master.port);
   await until(async () => (await replica.client.info()).includes('master_link_status:up'));
-  assert.match(await copy(t, replica.port, to.port), /^copied 1; it is a replica/);
+  assert.match(await copy(t, replica.port, to.port), /^copied 1$/);
   const silent = await startProxy(t, replica.port, denying(/^(INFO|ROLE)/));
-  assert.match(await copy(t, silent, to.port), /^copied 1;.* whether its link to its master is up/);
+  assert.match(await copy(t, silent, to.port), refused('whether it is up to date'));
   const breaking = await startProxy(t, replica.port, async (line) => {
     if (line.startsWith('SCAN')) await replica.client.replicaof('127.0.0.1', deadPort);
     return null;

@@ -6,7 +6,12 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { Redis } from 'ioredis';
 import { encodeRequest, RequestDecoder, requestLimits } from '../../../src/node/resp/index.ts';
-import { RedisServer } from '../../../src/programs/export/index.ts';
+import {
+  DataCopy,
+  RedisServer,
+  ServerSource,
+  ServerTarget,
+} from '../../../src/programs/export/index.ts';
 import { reservePorts } from '../../helpers/ports.ts';
 import { Program } from '../../helpers/program.ts';
 import { atEnd, type CleanupScope, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
@@ -57,8 +62,26 @@ export async function openServer(
   return server;
 }
 
+/** Copies between two ports. Returns the number of keys and the warnings, or the error. */
+export async function copy(t: CleanupScope, from: number, to: number): Promise<string> {
+  const options = { skipsUnsupported: false, onProgress: () => {} };
+  try {
+    const source = new ServerSource(await openServer(t, from), 0);
+    const target = await ServerTarget.open(await openServer(t, to, 'the target'), true);
+    const { keys, warnings } = await new DataCopy(source, target, options).run();
+    return [`copied ${keys}`, ...warnings].join('; ');
+  } catch (error) {
+    return String(error);
+  }
+}
+
 /** Returns the command to send instead of `line`, or null to send `line` unchanged. */
 export type Rewrite = (line: string) => Promise<string[] | null> | string[] | null;
+
+export function denying(pattern: RegExp): Rewrite {
+  const denial = ['EVAL', "return {err='ERR not in your plan'}", '0'];
+  return (line) => (pattern.test(line) ? denial : null);
+}
 
 /** Starts a proxy that changes commands, as a hosted service may, and returns its port. */
 export async function startProxy(

@@ -14,6 +14,7 @@ import { type AccessFlags, findNodeAccess, readAccess } from './node-access.ts';
 export interface CopyFlags extends AccessFlags {
   readonly force?: boolean;
   readonly skipUnsupported?: boolean;
+  readonly allowInexact?: boolean;
   readonly join?: string;
   readonly redisPasswordFile?: string;
   readonly redisTlsCa?: string;

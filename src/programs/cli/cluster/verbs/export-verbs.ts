@@ -15,7 +15,8 @@ export function defineExport(verb: Command): void {
 export function defineImport(verb: Command): void {
   verb
     .argument('<redis-url|file>', 'an export, or redis://[user@]host[:port]; rediss:// for TLS')
-    .option('--force', 'write into a cluster that is not empty');
+    .option('--force', 'write into a cluster that is not empty')
+    .option('--allow-inexact', 'copy a server that is being written to, or that may lack data');
   defineCopy(verb, 'import');
 }
 

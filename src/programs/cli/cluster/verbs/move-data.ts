@@ -105,7 +105,7 @@ class Move {
     const source =
       typeof other === 'string'
         ? this.#keep(await ExportReader.open(other))
-        : new ServerSource(other, other.clockAheadMs);
+        : new ServerSource(other, other.clockAheadMs, this.#flags.allowInexact);
     await cluster.reconnect();
     return [source, await ServerTarget.open(cluster, this.#flags.force ?? false)] as const;
   }
