@@ -100,8 +100,8 @@ export const ErrorCode = {
    */
   LETO_TIMED_OUT: 'LETO_TIMED_OUT',
   /**
-   * An export or an import was refused, or ended early. The message says why, and what the target holds now. To
-   * complete a partial copy, run the command again with `--force`.
+   * An export or an import was refused, or ended early. The message says why, what the target holds now, and
+   * how to complete a partial copy.
    */
   LETO_TRANSFER_FAILED: 'LETO_TRANSFER_FAILED',
   /**

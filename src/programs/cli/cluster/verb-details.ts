@@ -13,7 +13,8 @@ export const verbDetails: Readonly<Record<string, string>> = {
   remove: 'The change goes through Raft. The node keeps its data, and `add` brings it back.',
   export:
     'The copy is of one moment, and clients are served meanwhile. A file suits `import` and `redis-cli --pipe`.',
-  import: 'For an exact copy of a server, stop the clients that write to it first.',
+  import:
+    'Stop the clients that write to a server first: the import fails if its data changes meanwhile.',
   stop: 'A leader transfers its leadership first, so that no write is left uncertain.',
   pause:
     'A paused node runs no timers, handles no messages and answers no clients. While no node runs, the election timers stand still, so the leader stays after `pause all`. Keys still expire.',
