@@ -15,7 +15,12 @@ const runMsMax = 120_000;
 /** Resolves with the jobs per second. BullMQ runs in a new process, so that it is equally cold for every server. */
 async function runJobs(server: RespServer, settings: PeerSettings, cleansUp: boolean) {
   const address = await server.leader();
-  const run: JobRun = { address, jobCountMax: Math.min(...settings.keys), cleansUp };
+  const run: JobRun = {
+    address,
+    jobCountMax: Math.min(...settings.keys),
+    keyPrefix: settings.keyPrefix,
+    cleansUp,
+  };
   const child = launch([process.execPath, script, JSON.stringify(run)], 'pipe');
   const timer = setTimeout(() => endProcess(child, 'SIGKILL'), runMsMax);
   const [[code], printed] = await Promise.all([

@@ -10,7 +10,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { percentile } from '../../src/core/base/index.ts';
 import type { Address } from '../../src/core/control/index.ts';
-import type { BenchCell } from '../../src/programs/check/index.ts';
+import { type BenchCell, plainKeyPrefix } from '../../src/programs/check/index.ts';
 
 /**
  * A load ends after `seconds`, or after about `count` commands. With `count`, keys are used in
@@ -45,8 +45,12 @@ function writeRandomValue(target: Buffer, at: number, length: number): void {
 }
 
 /** Returns a function that makes the next pipeline, always in the same buffer. */
-function pipelinesOf({ op, pipeline, valueBytes }: Load, nextKey: () => number): () => Buffer {
-  const key = `bench:${'0'.repeat(keyDigits)}`;
+function pipelinesOf(
+  { op, pipeline, valueBytes }: Load,
+  keyPrefix: string,
+  nextKey: () => number,
+): () => Buffer {
+  const key = `${keyPrefix}${'0'.repeat(keyDigits)}`;
   const words = op === 'set' ? ['SET', key, 'v'.repeat(valueBytes)] : ['GET', key];
   const command = `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
   const keyEnd = command.indexOf(key) + key.length;
@@ -113,7 +117,11 @@ async function openLoadClient(address: Address, { op, pipeline, valueBytes }: Lo
  * Sends a load and measures it. For GET, all keys must already exist, with values of `valueBytes`
  * bytes.
  */
-export async function sendLoad(address: Address, load: Load): Promise<LoadFigures> {
+export async function sendLoad(
+  address: Address,
+  load: Load,
+  keyPrefix = plainKeyPrefix,
+): Promise<LoadFigures> {
   const opening = Array.from({ length: load.clients }, () => openLoadClient(address, load));
   const clients = await Promise.all(opening);
   const latenciesMs: number[] = [];
@@ -130,7 +138,7 @@ export async function sendLoad(address: Address, load: Load): Promise<LoadFigure
   try {
     await Promise.all(
       clients.map(({ run }) => {
-        const next = pipelinesOf(load, nextKey);
+        const next = pipelinesOf(load, keyPrefix, nextKey);
         return run(() => (isOver() ? null : next()), latenciesMs);
       }),
     );

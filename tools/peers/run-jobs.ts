@@ -6,13 +6,14 @@ import { jobCountDefault, runJobLoad } from '../../test/product/libraries/job-lo
 export interface JobRun {
   readonly address: Address;
   readonly jobCountMax: number;
+  readonly keyPrefix: string;
   readonly cleansUp: boolean;
 }
 
-const { address, jobCountMax, cleansUp } = JSON.parse(process.argv[2] ?? '') as JobRun;
+const { address, jobCountMax, ...load } = JSON.parse(process.argv[2] ?? '') as JobRun;
 const jobCount = Math.min(jobCountDefault, jobCountMax);
 try {
-  const perSecond = await runJobLoad(address, { jobCount, cleansUp });
+  const perSecond = await runJobLoad(address, { ...load, jobCount });
   process.stdout.write(String(perSecond));
 } catch (error) {
   process.stderr.write(`BullMQ: ${(error as Error).message}\n`);

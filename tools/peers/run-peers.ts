@@ -5,11 +5,12 @@
 
 import { spawnSync } from 'node:child_process';
 import { availableParallelism, cpus, loadavg, machine, tmpdir, totalmem, type } from 'node:os';
+import { fileURLToPath } from 'node:url';
+import { checkHarmless } from '../../src/programs/check/index.ts';
 import { failoverSection, startSection, testSection } from './fresh-sections.ts';
 import { jobSection } from './job-section.ts';
 import { labSection } from './lab-section.ts';
 import { firstSection, restartSection, throughputSection, valueSection } from './load-sections.ts';
-import { givenServers } from './servers.ts';
 import { type PeerSettings, readPeerSettings } from './settings.ts';
 import { sweepSection } from './sweep-section.ts';
 
@@ -26,7 +27,7 @@ const sections = {
   sweep: ['Every command', sweepSection],
 } as const;
 
-const givenServerWaitMs = 2000;
+const cleanupScript = fileURLToPath(new URL('run-cleanup.ts', import.meta.url));
 
 function outputOf(program: string, ...args: string[]): string {
   return spawnSync(program, args, { encoding: 'utf8' }).stdout ?? '';
@@ -59,7 +60,12 @@ function preamble({ builds, hasRedis, hasEtcd, nodes, transport }: PeerSettings)
 
 async function printFigures(settings: PeerSettings): Promise<void> {
   // Probe the given servers first, so that a wrong address fails now instead of minutes later.
-  for (const server of givenServers(settings)) await server.leader(givenServerWaitMs);
+  const { against, keyPrefix } = settings;
+  for (const { address } of against) await checkHarmless(address, keyPrefix);
+  // An exit handler also runs after Ctrl-C, when the load has stopped, but it cannot await anything.
+  const cleanup = [cleanupScript, JSON.stringify({ against, keyPrefix })];
+  if (against.length > 0)
+    process.on('exit', () => spawnSync(process.execPath, cleanup, { stdio: 'inherit' }));
   process.stdout.write(`${preamble(settings)}\n`);
   for (const [name, [title, measure]] of Object.entries(sections)) {
     if (settings.only && !settings.only.includes(name)) continue;

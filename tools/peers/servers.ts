@@ -29,24 +29,26 @@ async function askAt(address: Address, words: string[], signal?: AbortSignal): P
 export class RespServer {
   readonly name: string;
   private readonly nodes: readonly Address[];
+  private readonly keyPrefix: string;
 
-  constructor(name: string, nodes: readonly Address[]) {
+  constructor(name: string, nodes: readonly Address[], keyPrefix: string) {
+    this.keyPrefix = keyPrefix;
     this.name = name;
     this.nodes = nodes;
   }
 
   /**
-   * Writes the key `bench:probe` to every node, and resolves with the first node that acknowledges
+   * Writes one key to every node, and resolves with the first node that acknowledges
    * it.
    */
-  async leader(waitMs = writableMsMax): Promise<Address> {
+  async leader(): Promise<Address> {
     const over = new AbortController();
-    const timer = setTimeout(() => over.abort(), waitMs);
+    const timer = setTimeout(() => over.abort(), writableMsMax);
     let refusal = 'no answer';
     const probe = async (node: Address): Promise<Address> => {
       for (; ; await sleep(retryMs, null, over)) {
         try {
-          await askAt(node, ['SET', 'bench:probe', '1'], over.signal);
+          await askAt(node, ['SET', `${this.keyPrefix}probe`, '1'], over.signal);
           return node;
         } catch (error) {
           if (!over.signal.aborted) refusal = (error as Error).message;
@@ -71,7 +73,7 @@ export class RespServer {
     for (let attempt = 1; ; attempt += 1) {
       const leader = await this.leader();
       try {
-        return await sendLoad(leader, load);
+        return await sendLoad(leader, load, this.keyPrefix);
       } catch (error) {
         const message = `${this.name}: ${(error as Error).message}`;
         if (attempt === loadAttemptsMax) throw new Error(message);
@@ -92,9 +94,15 @@ export class OwnServer extends RespServer {
   private readonly command: readonly string[];
   #process: ChildProcess;
 
-  constructor(name: string, ports: readonly number[], folder: string, command: readonly string[]) {
+  constructor(
+    name: string,
+    ports: readonly number[],
+    folder: string,
+    command: readonly string[],
+    keyPrefix: string,
+  ) {
     const nodes = ports.map((port) => ({ host: '127.0.0.1', port }));
-    super(name, nodes);
+    super(name, nodes, keyPrefix);
     this.folder = folder;
     this.command = command;
     this.#process = launch(command, 'ignore');
@@ -143,7 +151,7 @@ function flagsOf(values: Record<string, string | number>): string[] {
 /** Starts a cluster. Unless it `isDurable`, it writes its log without flushing it. */
 export async function startOurs(
   { name, programFile }: Build,
-  { nodes, transport }: PeerSettings,
+  { nodes, transport, keyPrefix }: PeerSettings,
   isDurable = true,
 ): Promise<OwnServer> {
   const port = await reservePorts(2 * nodes);
@@ -153,7 +161,7 @@ export async function startOurs(
   const data = isDurable ? ['--data-dir', folder] : [];
   const command = [process.execPath, programFile, 'up', '--headless', ...data];
   const ports = Array.from({ length: nodes }, (_, at) => port + at);
-  const server = new OwnServer(name, ports, folder, [...command, ...flags]);
+  const server = new OwnServer(name, ports, folder, [...command, ...flags], keyPrefix);
   await server.leader();
   return server;
 }
@@ -163,7 +171,7 @@ export async function startOurs(
  * writes no files. Returns an empty list if Redis is not installed.
  */
 export async function startRedis(
-  { hasRedis }: Pick<PeerSettings, 'hasRedis'>,
+  { hasRedis, keyPrefix }: PeerSettings,
   isDurable = true,
 ): Promise<OwnServer[]> {
   if (!hasRedis) return [];
@@ -171,7 +179,7 @@ export async function startRedis(
   const dir = newFolder();
   const persistence = { appendonly: isDurable ? 'yes' : 'no', appendfsync: 'always', save: '' };
   const flags = flagsOf({ port, dir, bind: '127.0.0.1', ...persistence });
-  const server = new OwnServer('redis-server', [port], dir, ['redis-server', ...flags]);
+  const server = new OwnServer('redis-server', [port], dir, ['redis-server', ...flags], keyPrefix);
   await server.leader();
   return [server];
 }
@@ -191,6 +199,6 @@ export function ownSystems(settings: PeerSettings): OwnSystem[] {
   return settings.hasRedis ? [...ours, { name: 'redis-server', start }] : ours;
 }
 
-export function givenServers({ against }: PeerSettings): RespServer[] {
-  return against.map(({ name, address }) => new RespServer(name, [address]));
+export function givenServers({ against, keyPrefix }: PeerSettings): RespServer[] {
+  return against.map(({ name, address }) => new RespServer(name, [address], keyPrefix));
 }

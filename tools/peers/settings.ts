@@ -2,6 +2,7 @@
 
 import { Command, InvalidArgumentError, Option } from 'commander';
 import type { Address } from '../../src/core/control/index.ts';
+import { newKeyPrefix, plainKeyPrefix } from '../../src/programs/check/index.ts';
 import { missing } from '../../test/helpers/tools.ts';
 import { type Build, buildIn, thisBuild } from './builds.ts';
 import { keysMax } from './load.ts';
@@ -17,6 +18,8 @@ export interface PeerSettings {
   /** How many elements the sweep's small values have. */
   readonly elements: number;
   readonly against: readonly { readonly name: string; readonly address: Address }[];
+  /** The start of each key. With `against` it is random, on all servers alike, so that no key of a user is touched. */
+  readonly keyPrefix: string;
   /** This clone's build, followed by the baseline if there is one. */
   readonly builds: readonly Build[];
   readonly nodes: number;
@@ -72,12 +75,7 @@ export function readPeerSettings(sections: readonly string[]): PeerSettings {
       'limit the sweep to these commands or groups, such as sorted-set',
     )
     .option('--elements <count>', "size of the sweep's small values", wholeNumber(20, 2000), 100)
-    .option(
-      '--against <[name=]host:port>',
-      'another RESP server, repeatable; its keys bench:* are overwritten',
-      addServer,
-      [],
-    )
+    .option('--against <[name=]host:port>', 'another RESP server, repeatable', addServer, [])
     .option('--baseline <folder>', 'a clone of another version, to compare with', parseBaseline)
     .option('-n, --nodes <count>', 'nodes of our cluster', wholeNumber(3, 9), 3)
     .addOption(
@@ -87,7 +85,16 @@ export function readPeerSettings(sections: readonly string[]): PeerSettings {
     )
     .showHelpAfterError()
     .parse()
-    .opts<Omit<PeerSettings, 'builds' | 'hasRedis' | 'hasEtcd'> & { baseline?: Build }>();
+    .opts<
+      Omit<PeerSettings, 'keyPrefix' | 'builds' | 'hasRedis' | 'hasEtcd'> & { baseline?: Build }
+    >();
   const builds = baseline ? [thisBuild, baseline] : [thisBuild];
-  return { ...flags, builds, hasRedis: !missing('redis-server'), hasEtcd: !missing('etcd') };
+  const keyPrefix = flags.against.length > 0 ? newKeyPrefix('bench') : plainKeyPrefix;
+  return {
+    ...flags,
+    keyPrefix,
+    builds,
+    hasRedis: !missing('redis-server'),
+    hasEtcd: !missing('etcd'),
+  };
 }

@@ -5,11 +5,9 @@
 
 import { randomBytes } from 'node:crypto';
 import { type ByteString, LetoError, percentile } from '../../core/base/index.ts';
-import { type Address, isTransient } from '../../core/control/index.ts';
+import { isTransient } from '../../core/control/index.ts';
 import { ClientConnection } from '../../node/client/index.ts';
-
-/** Finds the server to load; it is called again after a pipeline has failed. */
-export type FindServer = () => Promise<Address>;
+import type { FindServer } from './own-keys.ts';
 
 /** One benchmark workload. Each client waits for the replies to a pipeline before it sends the next. */
 export interface BenchCell {
@@ -41,6 +39,8 @@ export const benchCells: readonly BenchCell[] = [64, 1024].flatMap((valueBytes) 
   (['set', 'get'] as const).flatMap((op) => loads.map((load) => ({ op, ...load, valueBytes }))),
 );
 
+/** The start of each key on a server that holds nothing else. */
+export const plainKeyPrefix = 'bench:';
 const keyCount = 10_000;
 const keysPerFill = 500;
 /** How many writes may fail, as in an election, while creating the keys that a GET benchmark will read. */
@@ -49,7 +49,8 @@ const replyTimeoutMs = 10_000;
 const randomBytesPerDraw = 64 * 1024;
 
 /**
- * Puts a server under one load for `seconds` seconds. A GET load writes its keys first.
+ * Puts a server under one load for `seconds` seconds. A GET load writes its keys first. Even after an error, no
+ * command is still under way when this ends, so that the keys can be deleted.
  * @throws {LetoError} LETO_NODE_STATE when a command is refused permanently, or whatever `findServer` throws
  */
 export async function runCell(
@@ -57,16 +58,19 @@ export async function runCell(
   cell: BenchCell,
   seconds: number,
   signal: AbortSignal,
+  keyPrefix = plainKeyPrefix,
 ): Promise<CellResult> {
-  if (cell.op === 'get') await fill(findServer, cell);
-  const nextPipeline = pipelinesOf(cell);
+  if (cell.op === 'get') await fill(findServer, cell, keyPrefix);
+  const nextPipeline = pipelinesOf(cell, keyPrefix);
   const latenciesMs: number[] = [];
   let refused = 0;
+  const failures: unknown[] = [];
   let server: ReturnType<FindServer> | null = null;
   const beganMs = performance.now();
   const deadlineMs = beganMs + 1000 * seconds;
   // At least one pipeline is tried, so that a slow machine gets a result too.
-  const isOver = () => performance.now() >= deadlineMs && latenciesMs.length + refused > 0;
+  const isOver = () =>
+    failures.length > 0 || (performance.now() >= deadlineMs && latenciesMs.length + refused > 0);
 
   const loadUntilRefused = async (connection: ClientConnection) => {
     while (!isOver() && !signal.aborted) {
@@ -84,15 +88,16 @@ export async function runCell(
       // Search only when the result is awaited, because a search that fails unobserved would crash the process.
       server ??= findServer();
       const used: ReturnType<FindServer> = server;
-      const connection = await ClientConnection.open(await used, replyTimeoutMs);
+      using connection = await ClientConnection.open(await used, replyTimeoutMs);
       await loadUntilRefused(connection);
-      connection.close();
       // The first client to see that the leader changed looks for the new one, for all clients.
       if (server === used) server = null;
     }
   };
 
-  await Promise.all(Array.from({ length: cell.clients }, runClient));
+  const noteFailure = (error: unknown) => failures.push(error);
+  await Promise.all(Array.from({ length: cell.clients }, () => runClient().catch(noteFailure)));
+  if (failures.length > 0) throw failures[0];
   const elapsedSeconds = (performance.now() - beganMs) / 1000;
   return {
     ...cell,
@@ -118,12 +123,15 @@ class RandomValues {
 }
 
 /** Returns a source of pipelines, which go round all keys. */
-function pipelinesOf({ op, pipeline, valueBytes }: BenchCell): () => ByteString[][] {
+function pipelinesOf(
+  { op, pipeline, valueBytes }: BenchCell,
+  keyPrefix: string,
+): () => ByteString[][] {
   const values = new RandomValues();
   let lastKey = 0;
   const nextCommand = () => {
     lastKey = (lastKey + 1) % keyCount;
-    const key = keyOf(lastKey);
+    const key = `${keyPrefix}${lastKey}`;
     return op === 'get' ? ['GET', key] : ['SET', key, values.next(valueBytes)];
   };
   return () => Array.from({ length: pipeline }, nextCommand);
@@ -133,12 +141,12 @@ function pipelinesOf({ op, pipeline, valueBytes }: BenchCell): () => ByteString[
  * Writes all benchmark keys. After an election, continues on the new leader.
  * @throws {LetoError} LETO_NODE_STATE when the server keeps refusing writes
  */
-async function fill(findServer: FindServer, cell: BenchCell): Promise<void> {
+async function fill(findServer: FindServer, cell: BenchCell, keyPrefix: string): Promise<void> {
   const values = new RandomValues();
   let refusals = 0;
   for (let first = 0; first < keyCount;) {
     const pairs = Array.from({ length: keysPerFill }, (_, at) => [
-      keyOf(first + at),
+      `${keyPrefix}${first + at}`,
       values.next(cell.valueBytes),
     ]).flat();
     const connection = await ClientConnection.open(await findServer(), replyTimeoutMs);
@@ -166,8 +174,9 @@ function permanentRefusalError(text: string): LetoError {
   return new LetoError('LETO_NODE_STATE', `a command was refused: ${text}`);
 }
 
-function keyOf(number: number): ByteString {
-  return `bench:${number}`;
+/** Lists every key that a load may write. */
+export function benchKeys(keyPrefix: string): ByteString[] {
+  return Array.from({ length: keyCount }, (_, at) => `${keyPrefix}${at}`);
 }
 
 function rounded(milliseconds: number | null): number | null {

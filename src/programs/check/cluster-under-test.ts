@@ -1,5 +1,6 @@
 /** The cluster that `check`, `stress` and `bench` run against: its addresses, and waits until it serves. */
 
+import { setTimeout as wait } from 'node:timers/promises';
 import { LetoError } from '../../core/base/index.ts';
 import {
   type Address,
@@ -16,6 +17,7 @@ export type ClusterUnderTest = Pick<HostedCluster, 'status' | 'dispatch' | 'onEv
   Capabilities;
 
 const readyMsMax = 60_000;
+const electionMsMax = 10_000;
 const pollIntervalMs = 20;
 
 /**
@@ -50,6 +52,16 @@ export function leaderAddressOf(status: Status): Address {
   const leader = addressesOf(status).find(({ id }) => id === status.leader);
   if (leader) return leader.address;
   throw new LetoError('LETO_NODE_STATE', 'the cluster has no leader now; try again');
+}
+
+/** Waits for a leader, but not for the other nodes, which the user may have stopped. @throws as `leaderAddressOf` */
+export async function untilLeader(cluster: ClusterUnderTest): Promise<Address> {
+  const deadlineMs = performance.now() + electionMsMax;
+  for (;;) {
+    const status = await cluster.status();
+    if (status.leader !== null || performance.now() > deadlineMs) return leaderAddressOf(status);
+    await wait(pollIntervalMs);
+  }
 }
 
 /**

@@ -2,15 +2,10 @@
 
 import { assertPresent, percentile } from '../../core/base/index.ts';
 import type { Address } from '../../core/control/index.ts';
-import {
-  type BenchCell,
-  benchCells,
-  type CellResult,
-  type FindServer,
-  runCell,
-} from './bench-cell.ts';
+import { type BenchCell, benchCells, type CellResult, runCell } from './bench-cell.ts';
 import { measureFailover } from './bench-failover.ts';
 import { type ClusterUnderTest, leaderAddressOf, untilReady } from './cluster-under-test.ts';
+import type { FindServer } from './own-keys.ts';
 import type { StressProgress } from './stress-progress.ts';
 
 interface BenchOptions {
@@ -19,6 +14,8 @@ interface BenchOptions {
   readonly rounds: number;
   /** Another server that gets the same load, in turn with the cluster. Null for none. */
   readonly against: Address | null;
+  /** The start of each key, on both servers alike. */
+  readonly keyPrefix: string;
 }
 
 export interface BenchRun {
@@ -80,13 +77,13 @@ export async function runBench(
 async function compareServers(
   servers: readonly FindServer[],
   cell: BenchCell,
-  { secondsPerCell, rounds }: BenchOptions,
+  { secondsPerCell, rounds, keyPrefix }: BenchOptions,
   signal: AbortSignal,
 ): Promise<CellResult[]> {
   const results: CellResult[][] = servers.map(() => []);
   for (let round = 0; round < rounds; round += 1) {
     for (const [at, findServer] of servers.entries()) {
-      results[at]?.push(await runCell(findServer, cell, secondsPerCell, signal));
+      results[at]?.push(await runCell(findServer, cell, secondsPerCell, signal, keyPrefix));
     }
   }
   return results.map(medianOf);

@@ -11,7 +11,9 @@ export const jobCountDefault = 2000;
 
 export interface JobLoad {
   readonly jobCount: number;
-  /** Whether the queue's keys are deleted after the measurement. They all match `bench:*`. */
+  /** The start of the queue's keys, up to a colon. */
+  readonly keyPrefix?: string;
+  /** Whether the queue's keys are deleted after the measurement, so that they do not slow the next one. */
   readonly cleansUp?: boolean;
 }
 
@@ -22,7 +24,8 @@ export interface JobLoad {
 export async function runJobLoad(address: Address, load: JobLoad): Promise<number> {
   const connection = { ...address, maxRetriesPerRequest: null, retryStrategy: () => null };
   // A new name keeps jobs of an earlier run out of this one.
-  const queue = new Queue(randomUUID().slice(0, 8), { connection, prefix: 'bench' });
+  const prefix = load.keyPrefix?.slice(0, -1) ?? 'bench';
+  const queue = new Queue(randomUUID().slice(0, 8), { connection, prefix });
   // Ignore error events, because the awaited calls below reject with those errors anyway.
   queue.on('error', () => {});
   try {

@@ -93,9 +93,7 @@ test('the BullMQ benchmark deletes its jobs from an external server, and prints 
   const run = await promisify(execFile)(process.execPath, [script, ...flags], options);
   assert.match(run.stdout, /^\| Jobs per second( \| [\d,.]+){3} \| - \|/m);
   assert.match(run.stderr, /unable did not complete the jobs of BullMQ/);
-  // The jobs must have been deleted. The one remaining key is bench:probe, which the benchmark writes to find a node
-  // that accepts writes.
-  assert.deepEqual(await able.ask([['dbsize']]), [{ line: ':1' }]);
+  assert.deepEqual(await able.ask([['dbsize']]), [{ line: ':0' }]);
 });
 
 test('every call of the sweep has work to do and gets no error, on leto-cluster and on Redis', {

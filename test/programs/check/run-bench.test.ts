@@ -88,7 +88,7 @@ test('bench reports the median round of each server, and the median and the long
     },
     onEvent: () => () => {},
   };
-  const options = { secondsPerCell: 0, rounds: 3, against: addressOf(1) };
+  const options = { secondsPerCell: 0, rounds: 3, against: addressOf(1), keyPrefix: 'bench:' };
   const run = await runBench(cluster, options, signal, ({ step, done, total }) =>
     steps.push(`${step} ${done}/${total}`),
   );

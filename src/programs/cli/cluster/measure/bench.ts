@@ -8,7 +8,16 @@ import {
   parseAddress,
   transportKinds,
 } from '../../../../core/control/index.ts';
-import { runBench, untilFirstWrite } from '../../../check/index.ts';
+import {
+  benchKeys,
+  checkHarmless,
+  deleteKeys,
+  leftKeysText,
+  newKeyPrefix,
+  plainKeyPrefix,
+  runBench,
+  untilFirstWrite,
+} from '../../../check/index.ts';
 import { exitCodes } from '../../shell/exit-codes.ts';
 import { print, printError, printJson } from '../../shell/output.ts';
 import { ProcessShutdown } from '../../shell/process-shutdown.ts';
@@ -50,7 +59,7 @@ export function defineBench(verb: Command): void {
     )
     .option(
       '--against <host:port>',
-      'a Redis server to compare with, under the same load; its keys bench:* are overwritten',
+      'a Redis server to compare with, under the same load',
       parserOf({ read: parseAddress, mustBe: 'host:port, as in 127.0.0.1:6379' }),
     )
     .option(
@@ -98,10 +107,12 @@ async function measure(
   // The time from process start to the first write: performance.now() is 0 when the process starts.
   const firstWriteMs = Math.round(performance.now());
   const idleBytes = process.memoryUsage.rss();
+  const keyPrefix = against ? newKeyPrefix('bench') : plainKeyPrefix;
+  if (against) await checkHarmless(against, keyPrefix);
   const bar = new ProgressBar(process.stderr);
   const observe = bar.show.bind(bar);
   try {
-    const options = { secondsPerCell, rounds, against: against ?? null };
+    const options = { secondsPerCell, rounds, against: against ?? null, keyPrefix };
     const run = await runBench(cluster, options, shutdown.signal, observe);
     const memory = { idleBytes, loadedBytes: process.memoryUsage.rss() };
     const at = new Date().toISOString();
@@ -109,6 +120,11 @@ async function measure(
     return { ...settings, ...run, memory, firstWriteMs };
   } finally {
     bar.end();
+    if (against) {
+      await deleteKeys(async () => against, benchKeys(keyPrefix)).catch((error) =>
+        printError(leftKeysText(keyPrefix, error)),
+      );
+    }
   }
 }
 

@@ -3,7 +3,7 @@
  * are in src/programs/check, and the checker is in src/core/linearizability.
  */
 
-import { randomInt, randomUUID } from 'node:crypto';
+import { randomInt } from 'node:crypto';
 import { type Command, InvalidArgumentError } from 'commander';
 import { badOption, Listeners } from '../../../../core/base/index.ts';
 import type { ClusterEvent, ClusterOptions } from '../../../../core/control/index.ts';
@@ -14,13 +14,17 @@ import {
   type CheckRun,
   type ClusterUnderTest,
   defaultFaults,
+  deleteKeysWithPrefix,
   type FaultName,
   faultNames,
+  leftKeysText,
+  newKeyPrefix,
   runCheck,
   toHistoryLine,
+  untilLeader,
 } from '../../../check/index.ts';
 import { exitCodes } from '../../shell/exit-codes.ts';
-import { print, printJson, showProgress } from '../../shell/output.ts';
+import { print, printError, printJson, showProgress } from '../../shell/output.ts';
 import { OutputFile } from '../../shell/output-file.ts';
 import { ProcessShutdown } from '../../shell/process-shutdown.ts';
 import { readSeconds, readWhole } from '../option-values.ts';
@@ -101,7 +105,7 @@ async function check(flags: CheckFlags, globals: GlobalOptions): Promise<number>
     ...flags,
     seed: flags.seed ?? randomInt(seedMax + 1),
     probesWrites: flags.probe ?? false,
-    keyPrefix: flags.attach ? `check:${randomUUID().slice(0, 8)}:` : '',
+    keyPrefix: flags.attach ? newKeyPrefix('check') : '',
   };
   const shutdown = new ProcessShutdown();
   let file: OutputFile | null = null;
@@ -158,7 +162,13 @@ async function runOnExistingCluster(
       dispatch: (intent) => client.dispatch(intent),
       onEvent: listeners.subscribe,
     };
-    return runWithProgress(checked, options, signal);
+    try {
+      return await runWithProgress(checked, options, signal);
+    } finally {
+      await deleteKeysWithPrefix(() => untilLeader(checked), options.keyPrefix).catch((error) =>
+        printError(leftKeysText(options.keyPrefix, error)),
+      );
+    }
   });
 }
 
