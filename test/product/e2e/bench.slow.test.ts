@@ -4,7 +4,9 @@ import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import type { Address } from '../../../src/core/control/index.ts';
 import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { ClientConnection } from '../../../src/node/client/index.ts';
 import { benchText } from '../../../src/programs/cli/cluster/measure/bench-report.ts';
 import { Program } from '../../helpers/program.ts';
 import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.ts';
@@ -24,6 +26,8 @@ test('bench reports throughput, failover time, memory and startup time, and comp
   );
   assert.equal(code, 0, stderr);
   assert.equal(await readFile(file, 'utf8'), stdout);
+  using connection = await ClientConnection.open(other.addresses()[0] as Address, 60_000);
+  assert.deepEqual(await connection.ask(['KEYS', '*']), { type: 'array', items: [] });
   const report = JSON.parse(stdout);
   for (const throughput of [report.throughput, report.against]) {
     assert.equal(throughput.length, 16);

@@ -71,8 +71,11 @@ for (const [name, prepare] of Object.entries(commands)) {
       return runsWithKeys.size === 2;
     });
     interrupted.kill('SIGINT');
+    // A whole `bench` takes a minute, so only bench.slow.test.ts lets it end by itself.
+    const isTooLong = name === 'bench --against';
+    if (isTooLong) whole.kill('SIGTERM');
     const [, [code] = []] = await Promise.all(ends);
-    assert.equal(code, 0);
+    assert.equal(code, isTooLong ? 1 : 0);
     assert.deepEqual(await dump(client), before);
   });
 }

@@ -32,8 +32,8 @@ test('`stress` inserts --entries entries through --clients clients, in batches o
 test('`bench` keeps up a load for --seconds before it turns to the other server', async (t) => {
   const timesMs: number[] = [];
   t.mock.method(ProgressBar.prototype, 'show', () => void timesMs.push(performance.now()));
-  const { port } = await fakeRedis(t, () => {
-    timesMs.push(performance.now());
+  const { port } = await fakeRedis(t, (line) => {
+    if (line.startsWith('SET')) timesMs.push(performance.now());
     return 'OK';
   });
   start(t, `bench --seconds 2 --against :${port}`);
