@@ -39,7 +39,7 @@ export function readProtection(flags: FlagValues): ReadProtection {
   const passwordFile = flags.get('password-file');
   const secretFile = flags.get('secret-file');
   const files = { cert: flags.get('tls-cert'), key: flags.get('tls-key'), ca: flags.get('tls-ca') };
-  const encryption = readTls(files, '-', Date.now());
+  const tls = readTls(files, '-', Date.now());
   const password = passwordFile === undefined ? null : readPassword(passwordFile, '-password-file');
   const secret = secretFile === undefined ? null : readSecret(secretFile, '-secret-file');
   const user = flags.get('user');
@@ -50,14 +50,12 @@ export function readProtection(flags: FlagValues): ReadProtection {
   const protection = {
     password: password?.value ?? null,
     secret,
-    tls: encryption?.tls ?? null,
+    tls,
     ...(user !== undefined && {
       login: { user: checkUserName(user, '-user'), password: (own ?? password)?.value ?? null },
     }),
   };
-  const warnings = [encryption, password, own].flatMap((read) => read?.warnings ?? []);
-  if (encryption !== null && secret === null) warnings.push(unnamedWarning);
-  return { protection, warnings };
+  return { protection, warnings: [password, own].flatMap((read) => read?.warnings ?? []) };
 }
 
 /** Returns how to reach the member at `address`. Without -user, it is taken to have this node's password. */
@@ -65,10 +63,6 @@ export function memberAt(address: Address, protection: LetoProtection): MemberEn
   const { password, tls, login } = protection;
   return { ...address, password, tls, ...login };
 }
-
-const unnamedWarning =
-  'any certificate of the -tls-ca counts as a node, because its names are not checked; use a CA of ' +
-  'this cluster alone, or give -secret-file as well';
 
 /** A port that the node listens on, and how it is protected. */
 export interface ListenEndpoint {

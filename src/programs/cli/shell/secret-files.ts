@@ -1,7 +1,9 @@
 /** Reads the client password and the nodes' shared secret from files. No error message contains either. */
 
+import type { Stats } from 'node:fs';
 import { badOption } from '../../../core/base/index.ts';
 import {
+  type FileKind,
   fileError,
   isOpenToOthers,
   readUserFile,
@@ -66,6 +68,12 @@ const spellings: readonly (readonly [form: RegExp, what: string])[] = [
 function readPrivateFile(file: string, flag: string): string {
   const kind = { label: flag, bytesMax: typedFileBytesMax, code: 'LETO_BAD_OPTION' } as const;
   const { bytes, stats } = readUserFile(file, kind);
-  if (!isOpenToOthers(stats)) return textOfFile(bytes, file, kind);
+  checkPrivate(file, kind, stats);
+  return textOfFile(bytes, file, kind);
+}
+
+/** @throws {LetoError} when other users may read the file */
+export function checkPrivate(file: string, kind: FileKind, stats: Stats): void {
+  if (!isOpenToOthers(stats)) return;
   throw fileError(file, kind, `can be read by other users of this machine; run chmod 600 ${file}`);
 }

@@ -6,18 +6,14 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { badOption } from '../../../core/base/index.ts';
 import type { TlsSettings } from '../../../core/control/index.ts';
-import { isOpenToOthers, readUserFile, textOfFile } from '../../../node/platform/index.ts';
+import { readUserFile, textOfFile } from '../../../node/platform/index.ts';
+import { checkPrivate } from './secret-files.ts';
 
 /** The size limit of a PEM file. A bundle of all public CAs takes about 200 KiB. */
 export const pemBytesMax = 4 * 1024 ** 2;
 
 /** The paths of the PEM files; undefined where an option was not given. */
 type TlsFiles = { readonly [name in keyof TlsSettings]: string | undefined };
-
-interface ReadTls {
-  readonly tls: TlsSettings;
-  readonly warnings: readonly string[];
-}
 
 /** Returns the TLS option names for error messages. `leto` uses one dash, and `leto-cluster` two. */
 function optionsWith(dashes: '-' | '--') {
@@ -33,7 +29,7 @@ export function readTls(
   { cert, key, ca }: TlsFiles,
   dashes: '-' | '--',
   nowMs: number,
-): ReadTls | null {
+): TlsSettings | null {
   if (cert === undefined && key === undefined && ca === undefined) return null;
   const options = optionsWith(dashes);
   if (cert === undefined || key === undefined || ca === undefined) {
@@ -42,10 +38,10 @@ export function readTls(
   return readAll({ cert, key, ca }, options, nowMs);
 }
 
-function readAll(files: TlsSettings, options: TlsSettings, nowMs: number): ReadTls {
-  const cert = readPem(files.cert, options.cert).text;
-  const { text: key, isReadableByOthers } = readPem(files.key, options.key);
-  const ca = readPem(files.ca, options.ca).text;
+function readAll(files: TlsSettings, options: TlsSettings, nowMs: number): TlsSettings {
+  const cert = readPem(files.cert, options.cert);
+  const key = readPem(files.key, options.key);
+  const ca = readPem(files.ca, options.ca);
   const certLabel = `${options.cert} ${files.cert}`;
   const keyLabel = `${options.key} ${files.key}`;
   const caLabel = `${options.ca} ${files.ca}`;
@@ -61,15 +57,30 @@ function readAll(files: TlsSettings, options: TlsSettings, nowMs: number): ReadT
   const issuer = [...chain, ...authorities].find((candidate) => hasIssued(candidate, own));
   if (!issuer) throw badOption(`${certLabel} is not signed by ${caLabel}`);
   checkValidity(issuer, `the CA of ${certLabel}`, nowMs);
-  const readableKeyWarning = `${keyLabel} can be read by other users of this machine; run chmod 600`;
-  return { tls: { cert, key, ca }, warnings: isReadableByOthers ? [readableKeyWarning] : [] };
+  checkWithOpenSsl({ cert, key, ca }, certLabel);
+  // OpenSSL judges a CA's key only as part of a chain, and so otherwise not before the first handshake.
+  checkWithOpenSsl({ cert: `${own}${issuer}`, key, ca }, `the CA of ${certLabel}`);
+  return { cert, key, ca };
 }
 
-/** Reads a PEM file and trims its lines, because OpenSSL rejects PEM that was pasted with indentation. */
-export function readPem(
-  file: string,
-  label: string,
-): { text: string; isReadableByOthers: boolean } {
+/** OpenSSL refuses some well-formed certificates, such as those with an RSA key of 1,024 bits. */
+function checkWithOpenSsl(tls: TlsSettings, label: string): void {
+  try {
+    // Not imported, because most runs of the programs need no TLS.
+    process.getBuiltinModule('node:tls').createSecureContext(tls);
+  } catch (error) {
+    const { reason = 'no reason given' } = error as { readonly reason?: string };
+    throw badOption(
+      `OpenSSL refuses ${label} (${reason}); make a new one, as docs/operating/security.md shows`,
+    );
+  }
+}
+
+/**
+ * Reads a PEM file and trims its lines, because OpenSSL rejects PEM that was pasted with indentation.
+ * @throws {LetoError} LETO_BAD_OPTION, also when the file holds a private key that other users may read
+ */
+export function readPem(file: string, label: string): string {
   const kind = { label, bytesMax: pemBytesMax, code: 'LETO_BAD_OPTION' } as const;
   const { bytes, stats } = readUserFile(file, kind);
   if (bytes[0] === 0x30 && (bytes[1] ?? 0) > 0x80)
@@ -78,7 +89,9 @@ export function readPem(
     );
   const lines = textOfFile(bytes, file, kind).split('\n');
   const text = lines.map((line) => line.trim()).join('\n');
-  return { text, isReadableByOthers: isOpenToOthers(stats) };
+  // A certificate's file may hold its key too.
+  if (text.includes('PRIVATE KEY-----')) checkPrivate(file, kind, stats);
+  return text;
 }
 
 function certificatesIn(text: string, label: string): X509Certificate[] {

@@ -225,7 +225,7 @@ export const flagsByOption = {
 
 interface ReadOptions {
   readonly options: ClusterOptions;
-  /** Warnings to print about flag values, and about the password and TLS files. */
+  /** Warnings to print about flag values, and about the password file. */
   readonly warnings: readonly string[];
 }
 
@@ -245,13 +245,10 @@ export function readClusterOptions(flags: UpFlags, name: string): ReadOptions {
     ...Object.fromEntries(unchanged),
     maxMemoryBytes: maxMemory?.bytes,
     password: password?.value,
-    tls: tls?.tls,
+    tls: tls ?? undefined,
   };
   const given = Object.entries(options).filter(([, value]) => value !== undefined);
   const aboutSize = maxMemory && sizeWarning('--max-memory', maxMemory.text);
-  const warnings = [
-    ...(aboutSize ? [aboutSize] : []),
-    ...[tls, password].flatMap((read) => read?.warnings ?? []),
-  ];
+  const warnings = [...(aboutSize ? [aboutSize] : []), ...(password?.warnings ?? [])];
   return { options: Object.fromEntries(given), warnings };
 }

@@ -65,7 +65,7 @@ export function urlAccess(url: RedisUrl, flags: CopyFlags): ServerAccess {
 function tlsOf({ host, usesTls }: RedisUrl, flags: CopyFlags): ConnectionOptions | null {
   const files = { ca: flags.redisTlsCa, cert: flags.redisTlsCert, key: flags.redisTlsKey };
   const given = Object.entries(files).flatMap(([name, file]) =>
-    file === undefined ? [] : [[name, readPem(file, `--redis-tls-${name}`).text] as const],
+    file === undefined ? [] : [[name, readPem(file, `--redis-tls-${name}`)] as const],
   );
   if (!usesTls && given.length > 0) throw badOption('the options --redis-tls-* need rediss://');
   if (!usesTls) return null;

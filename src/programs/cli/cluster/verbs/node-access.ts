@@ -47,8 +47,7 @@ export async function readAccess({
   const password =
     passwordFile === undefined ? null : readPassword(passwordFile, '--password-file');
   for (const warning of password?.warnings ?? []) printError(warning);
-  const certificates =
-    readTls({ cert: tlsCert, key: tlsKey, ca: tlsCa }, '--', Date.now())?.tls ?? null;
+  const certificates = readTls({ cert: tlsCert, key: tlsKey, ca: tlsCa }, '--', Date.now());
   const tls =
     certificates &&
     (await import('../../../../node/runtime/index.ts')).toTlsDialOptions(certificates);
