@@ -42,6 +42,8 @@ export interface Hello extends HistoryClaim {
   readonly ruleSetMax: number;
   /** The hash of the token with which the sender logs in to forward commands. Absent if it has none. */
   readonly tokenHash?: string | undefined;
+  /** True if the sender is configured with a password for its clients. A node of 0.7.0 does not say. */
+  readonly hasPassword?: boolean;
 }
 
 export interface ReceivedHello extends Hello {
@@ -72,6 +74,7 @@ export function encodeHello(hello: Hello, nonce: Buffer | null): Uint8Array<Arra
   writer.varint(version);
   writer.varint(hello.ruleSetMax);
   writer.bytes(hello.tokenHash ?? '');
+  writer.varint(Number(hello.hasPassword ?? false));
   return writer.take();
 }
 
@@ -105,9 +108,10 @@ export function decodeHello(frame: Uint8Array, clusterId: string, self: NodeId):
   if (reader.isAtEnd || reader.varint() < version) throw otherVersion();
   const ruleSetMax = reader.varint();
   const tokenHash = reader.bytes() || undefined;
+  const hasPassword = !reader.isAtEnd && reader.varint() === 1;
   if (hello.clusterId !== clusterId) throw new Refusal('cluster', 'a node of another cluster');
   if (hello.to !== self) throw new Refusal('node', `a node that looks for ${hello.to}`);
-  return { ...hello, ruleSetMax, tokenHash };
+  return { ...hello, ruleSetMax, tokenHash, hasPassword };
 }
 
 function otherVersion(): Refusal {

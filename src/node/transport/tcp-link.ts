@@ -57,6 +57,12 @@ export class TcpLink {
     this.#isRedialStopped = false;
     this.#backoffMs = backoffMsMin;
     if (this.#connection && !this.#connection.isConnecting && !hasMoved) return;
+    this.redial();
+  }
+
+  /** Replaces the connection, so that the peer gets a new hello. */
+  redial(): void {
+    if (this.#isRedialStopped) return;
     this.#connection?.close();
     if (this.#redialTimer) clearTimeout(this.#redialTimer);
     this.#dial();

@@ -52,6 +52,8 @@ export interface TcpHandlers extends TransportHandlers {
   ): void;
   /** Called when any peer has connected, with the hash of the token with which it logs in to the client port. */
   onPeerToken?(peer: NodeId, tokenHash: string): void;
+  /** Called when a peer that has a password for its clients has connected, before anything else. */
+  onPeerPassword?(peer: NodeId): void;
   /** Called when an inbound connection that `onPeerConnected` reported has closed. */
   onPeerDisconnected?(peer: NodeId): void;
   /** Called with the sentence "cannot connect to <peer>: <reason>". */
@@ -73,10 +75,12 @@ export class TcpTransport implements Transport {
   readonly #tooOld = new Set<NodeId>();
   readonly #writer = new ByteWriter();
   #port = 0;
+  #hasPassword: boolean;
 
   private constructor(options: TcpTransportOptions, handlers: TcpHandlers) {
     this.#options = options;
     this.#handlers = handlers;
+    this.#hasPassword = Boolean(options.protection.password);
     const socketOptions = {
       noDelay: true,
       keepAlive: true,
@@ -118,9 +122,13 @@ export class TcpTransport implements Transport {
     this.#links.set(peer, link);
   }
 
-  /** Must be called when the certificates in `protection` have changed. */
+  /** Must be called when the certificates or the password in `protection` have changed. */
   renewCertificates(): void {
-    renewCertificates(this.#server, this.#options.protection.tls);
+    const { tls, password } = this.#options.protection;
+    renewCertificates(this.#server, tls);
+    const isFirstPassword = Boolean(password) && !this.#hasPassword;
+    this.#hasPassword = Boolean(password);
+    if (isFirstPassword) for (const link of this.#links.values()) link.redial();
   }
 
   /** True while messages to the peer can be sent. */
@@ -138,8 +146,12 @@ export class TcpTransport implements Transport {
   #helloTo(to: NodeId): Hello {
     const { clusterId, id: from, advertisedAddresses, ruleSetMax, tokenHash } = this.#options;
     const claim = () => this.#options.historyClaim(to);
+    const hasPassword = () => this.#hasPassword;
     return {
       ...{ clusterId, from, to, advertisedAddresses, ruleSetMax, tokenHash },
+      get hasPassword() {
+        return hasPassword();
+      },
       get isBlank() {
         return claim().isBlank;
       },
@@ -194,6 +206,7 @@ export class TcpTransport implements Transport {
   /** Registers a peer's inbound connection, and closes any older connection, which the peer has abandoned. */
   #admit(socket: Socket, hello: ReceivedHello): void {
     const { from, advertisedAddresses, isBlank, isAwaitingClaim, tokenHash } = hello;
+    if (hello.hasPassword) this.#handlers.onPeerPassword?.(from);
     this.#pendingHandshakes.release(socket);
     this.#inboundSockets.get(from)?.destroy();
     this.#inboundSockets.set(from, socket);

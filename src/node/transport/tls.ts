@@ -28,6 +28,8 @@ export interface Protection {
   /** The secret that each peer must prove it knows; null when there is none. */
   readonly secret: string | null;
   readonly tls: TlsSettings | null;
+  /** The clients' password. Peers learn only whether there is one. */
+  readonly password?: string | null;
 }
 
 const minVersion = 'TLSv1.2';
