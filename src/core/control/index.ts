@@ -139,6 +139,14 @@ export {
   hasOnlyEventLetters,
   keyspaceEventLetters,
 } from './setup/keyspace-events.ts';
+export {
+  checkLoginKept,
+  type LoginChoice,
+  type LoginKind,
+  loginChoiceOf,
+  loginKindOf,
+  secretAdvice,
+} from './setup/login-kind.ts';
 export { type MemoryBudget, memoryBudget } from './setup/memory-budget.ts';
 export {
   type Address,

@@ -21,6 +21,7 @@ import {
   type StateVisitor,
   visitState,
 } from '../storage/index.ts';
+import { loginIn } from './kept-login.ts';
 
 const chunkBytesMax = 120 * 1024;
 
@@ -117,7 +118,8 @@ export async function backupFolder(
   const replay = new Replay();
   const end = await visitState(folder, replay, beforeIndex);
   if (end.index === beforeLog) throw noState(folder);
-  const header = { ...end, ...source };
+  const login = loginIn(folder);
+  const header = { ...end, ...source, ...(login && { login }) };
   // A restore counts the time since `takenAt`, so the time for which the node has been down is counted here.
   const { clockMark: mark, machine } = replay;
   if (mark && mark.lastTerm >= end.term) {

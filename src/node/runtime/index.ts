@@ -16,6 +16,7 @@ export { untilConversionIsSafe } from './before-conversion.ts';
 export { clusterIdIn, describeData, nodeIdIn } from './data-report.ts';
 export { untilAllAreBlank } from './first-start.ts';
 export { FrozenState } from './frozen-state.ts';
+export { loginIn, recordLoginIn } from './kept-login.ts';
 export { type Node, startNode } from './node.ts';
 export { realNowMs } from './real-time.ts';
 export { activityText } from './telemetry/log-text.ts';

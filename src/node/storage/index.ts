@@ -14,6 +14,7 @@ export { databaseName, loadLevelDb } from './leveldb/database.ts';
 export { whileUnused } from './leveldb/database-lock.ts';
 export { formatVersion } from './leveldb/format-version.ts';
 export type { StoredClockMark } from './log/clock-mark-file.ts';
+export { readLogin, recordLogin } from './login-record.ts';
 export { DiskClient } from './thread/disk-client.ts';
 export type { DiskCommand, DiskReport } from './thread/disk-messages.ts';
 export { verifyFolder } from './verify/verify-folder.ts';

@@ -25,6 +25,9 @@ const sentinelOptions = [
   'appendfsync',
 ];
 
+/** The other options of which one value describes what that backend does anyway. */
+const sentinelValues: Readonly<Record<string, unknown>> = { follower: 'readonly', password: false };
+
 /** How error messages name the options whose flag is not simply the option's name in kebab case. */
 const optionWords: Readonly<Record<string, string>> = {
   password: 'a password',
@@ -42,8 +45,7 @@ const optionWords: Readonly<Record<string, string>> = {
 export function checkSentinelOptions(changed: readonly (readonly [string, unknown])[]): void {
   const [name] =
     changed.find(
-      ([option, value]) =>
-        !sentinelOptions.includes(option) && !(option === 'follower' && value === 'readonly'),
+      ([option, value]) => !sentinelOptions.includes(option) && sentinelValues[option] !== value,
     ) ?? [];
   if (name === undefined) return;
   const what =

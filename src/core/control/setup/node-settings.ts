@@ -63,6 +63,12 @@ export interface NodeSettings {
   readonly campaignsFirst: boolean;
   readonly maxMemoryBytes: number;
   readonly password: string | null;
+  /** @internal True if the user has asked for no password in so many words. */
+  readonly asksForNoPassword?: boolean;
+  /** @internal True if other machines can reach a client port, and neither TLS nor `-insecure` excuses an open one. */
+  readonly needsLogin?: boolean;
+  /** @internal True unless the data is deleted when the cluster stops. */
+  readonly keepsData?: boolean;
   /** @internal True for a new member of a cluster that has ACL users. It admits no client until it knows them. */
   readonly joinsClusterWithUsers?: boolean;
   /** @internal The memory of `ConnectionMarks`, if the cluster has the option `keepConnections`. */

@@ -87,8 +87,11 @@ export interface ClusterOptions {
   readonly maxMemoryBytes?: number;
   /** Virtual milliseconds per real one: 0, or from 0.01 to 1. */
   readonly speed?: number;
-  /** The password that clients must give with AUTH or HELLO. */
-  readonly password?: string;
+  /**
+   * The password that clients must give with AUTH or HELLO. A `dataDir` that had a password, or TLS in its place, is
+   * refused without one. `false` opens it to all clients.
+   */
+  readonly password?: string | false;
   /** Turns on TLS on all ports of the nodes. Clients need a certificate of the CA. */
   readonly tls?: TlsSettings;
   /** Shows the keys of commands without their values, wherever the log is shown. */
@@ -98,7 +101,9 @@ export interface ClusterOptions {
 }
 
 /** The credentials that a client needs to connect. */
-export type ClientAccess = Pick<ClusterOptions, 'password' | 'tls'>;
+export interface ClientAccess extends Pick<ClusterOptions, 'tls'> {
+  readonly password?: string;
+}
 
 /** Checked options, with every default filled in. */
 export type ClusterPlan = Readonly<ReturnType<typeof planCluster>>;
@@ -189,7 +194,8 @@ export function planCluster(options: ClusterOptions) {
     firstLeader: checkOneOf('first-leader', all.firstLeader, [true, false]),
     maxMemoryBytes: checkWholeNumber('max memory', all.maxMemoryBytes, 1, 2 ** 50),
     speed: all.speed,
-    password: all.password,
+    password: all.password === false ? null : all.password,
+    asksForNoPassword: all.password === false,
     tls: all.tls,
     hideValues: all.hideValues,
     record: all.record,

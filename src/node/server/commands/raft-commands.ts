@@ -10,7 +10,12 @@ import {
   type Reply,
   syntaxErrorReply,
 } from '../../../core/base/index.ts';
-import { followerModes, formatAddress, readModes } from '../../../core/control/index.ts';
+import {
+  followerModes,
+  formatAddress,
+  loginKindOf,
+  readModes,
+} from '../../../core/control/index.ts';
 import { fieldsReply, sessionIdBytesMax, type Usage } from '../../../core/kv/index.ts';
 import {
   type HealthProblem,
@@ -68,7 +73,8 @@ export const raftSubcommands: ReadonlyMap<string, RaftSubcommand> = new Map(
         details:
           'Only the leader lists `peers`, each with `id`, `mode`, `nextIndex` and `matchIndex`. Where nodes join by ' +
           '`JOIN`, the map also has `clusterId`, `raftAddress` and the `addresses` of all members. A node or peer that ' +
-          'is not healthy has the field `unhealthy`: `outOfTouch`, `slowDisk` or `behind`.',
+          'is not healthy has the field `unhealthy`: `outOfTouch`, `slowDisk` or `behind`. The field `login` ' +
+          'is `password` on a node that is configured with one, and `certificate` on one that only has TLS.',
       },
       isAdmin: false,
       readsState: true,
@@ -190,9 +196,16 @@ function showStatus({ node }: CommandContext): Reply {
     voters: arrayReply(raft.configuration.voters.map(bulkReply)),
     learners: arrayReply(raft.configuration.learners.map(bulkReply)),
     ...showClusterIdAndAddresses(node),
+    ...showLogin(node),
     ...showProblem(ownHealthProblem(raft)),
     peers: arrayReply(peers),
   });
+}
+
+/** A backup records this. */
+function showLogin({ settings }: CommandContext['node']) {
+  const login = loginKindOf(settings);
+  return login && { login };
 }
 
 function showProblem(problem: HealthProblem | null) {

@@ -4,10 +4,11 @@
  */
 
 import { conversionAdvice, crc32c, jsonFields, LetoError } from '../../../core/base/index.ts';
+import type { LoginKind } from '../../../core/control/index.ts';
 import type { LogIndex, Term } from '../../../core/raft/index.ts';
 
-/** The version of the backup file format. The snapshot inside is versioned separately. */
-const formatVersion = 1;
+/** The latest version of the backup file format, which adds `login`. The snapshot inside is versioned separately. */
+const latestVersion = 2;
 const formatName = 'leto-backup';
 
 export interface BackupHeader {
@@ -18,6 +19,8 @@ export interface BackupHeader {
   readonly takenAt: string;
   /** The version of leto that wrote the backup. */
   readonly writtenBy: string;
+  /** What the node's clients needed. Absent if they needed nothing. */
+  readonly login?: LoginKind;
 }
 
 /** The maximum size of the header line. A file with no newline within this many bytes is not a backup. */
@@ -34,8 +37,10 @@ interface ChunkHead {
 }
 
 export function encodeHeader(header: BackupHeader): string {
-  const { index, term, takenAt, writtenBy } = header;
-  const content = { format: formatName, formatVersion, index, term, takenAt, writtenBy };
+  const { index, term, takenAt, writtenBy, login } = header;
+  // The lowest version that holds the content, so that the previous release can restore it after a rollback.
+  const formatVersion = login ? latestVersion : 1;
+  const content = { format: formatName, formatVersion, index, term, takenAt, writtenBy, login };
   return `${JSON.stringify({ ...content, checksum: checksumOf(content) })}\n`;
 }
 
@@ -48,10 +53,10 @@ export function decodeHeader(path: string, start: Buffer): BackupHeader {
   }
   if (checksum !== checksumOf(content)) throw damagedBackup(path, 'its first line was changed');
   const { formatVersion: found } = content;
-  if (found === formatVersion) return content as unknown as BackupHeader;
+  if (found === 1 || found === latestVersion) return content as unknown as BackupHeader;
   throw new LetoError(
     'LETO_DATA_FOREIGN',
-    `${path} has format version ${found}, but this program reads only version ${formatVersion}; ` +
+    `${path} has format version ${found}, but this program reads only up to version ${latestVersion}; ` +
       `a newer version wrote it, so use leto ${content.writtenBy} or a later one`,
   );
 }

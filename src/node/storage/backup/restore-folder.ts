@@ -19,6 +19,7 @@ import { identityPath, writeIdentity } from '../identity.ts';
 import { databaseName, loadLevelDb } from '../leveldb/database.ts';
 import { claimData } from '../leveldb/database-lock.ts';
 import { noClockId } from '../log/clock-mark-file.ts';
+import { recordLogin } from '../login-record.ts';
 import type { BackupReader } from './backup-reader.ts';
 
 /** The number of chunks, about 100 KB each, that go into one write. */
@@ -62,6 +63,7 @@ async function restoreClaimed(
     await removeStagedDatabases(folder);
     await createDatabase(folder, async (staging) => {
       const counts = await fillStore(staging, options, backup, logTimeMs);
+      recordLogin(staging, backup.header.login ?? null);
       syncFolder(folder);
       // Write the node's identity file before moving the database into place. Otherwise a crash in between would leave
       // data without that file, which startup treats as damaged.

@@ -92,11 +92,14 @@ async function takeSnapshot(send: Send): Promise<string | null> {
   }
 }
 
-async function latestSnapshot(ask: Send): Promise<Pick<BackupHeader, 'index' | 'term'>> {
+type SnapshotFacts = Pick<BackupHeader, 'index' | 'term' | 'login'>;
+
+async function latestSnapshot(ask: Send): Promise<SnapshotFacts> {
   const status = fieldsIn(await ask(['raft', 'status']));
   const index = integerIn(status.get('snapshotIndex'));
   const term = integerIn(status.get('snapshotTerm'));
-  return { index, term } as Pick<BackupHeader, 'index' | 'term'>;
+  const login = status.get('login');
+  return { index, term, ...(login?.type === 'bulk' && { login: login.bytes }) } as SnapshotFacts;
 }
 
 /** Downloads the snapshot at `index` into `writer`. Returns false if a newer snapshot replaced it meanwhile. */
