@@ -8,6 +8,7 @@ import { randomBytes } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LetoError } from '../../core/base/index.ts';
+import { checkLoginKept, type LoginChoice } from '../../core/control/index.ts';
 import { type AddressesById, beforeLog, nodeId, noTerm } from '../../core/raft/index.ts';
 import {
   createFolder,
@@ -35,6 +36,7 @@ import {
 import { databaseName, loadLevelDb } from './leveldb/database.ts';
 import { lacksLog } from './leveldb/database-files.ts';
 import { claimData, whileUnused } from './leveldb/database-lock.ts';
+import { readLogin, recordLogin } from './login-record.ts';
 import { inspectUnlocked } from './verify/inspect-store.ts';
 import { nothingExpected } from './verify/verify-content.ts';
 
@@ -49,6 +51,8 @@ export interface DataOptions {
   readonly addresses?: AddressesById;
   /** True when this node has never had data; otherwise an empty folder counts as damage. */
   readonly isNew: boolean;
+  /** What the node will ask of its clients. Absent if the data is not opened to serve any. */
+  readonly login?: LoginChoice;
 }
 
 const stagingPrefix = `${databaseName}.new-`;
@@ -187,12 +191,14 @@ export function databaseMissing(folder: string): LetoError {
 }
 
 async function openStore(options: DataOptions): Promise<DiskStore> {
-  const { folder } = options;
+  const { folder, login } = options;
   const identity = await readIdentity(folder);
   if (identity) checkOwner(folder, identity, options);
+  if (identity && login) checkLoginKept(folder, readLogin(locationOf(folder, identity)), login);
   const store = identity ? await openUsedStore(folder, identity) : await openNewStore(options);
   try {
     if (!identity) await initializeStore(options, store);
+    if (login) recordLogin(join(folder, databaseName), login.kind);
     await updateIdentity(options, store);
     return store;
   } catch (error) {
