@@ -334,7 +334,7 @@ export class Node {
   }
 
   /** Replaces the password and certificates. Open connections are kept. It cannot turn TLS on or off. */
-  protect(protection: Pick<NodeSettings, 'password' | 'tls'>): void {
+  protect(protection: Pick<NodeSettings, 'password' | 'tls' | 'asksForNoPassword'>): void {
     Object.assign(this.#settings, protection);
     for (const part of [this.#server, this.#http, this.#network]) part?.renewCertificates();
     this.#accessReports.passwordRead();

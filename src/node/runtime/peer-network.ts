@@ -30,6 +30,7 @@ import {
   type Transport,
 } from '../transport/index.ts';
 import { AdaptiveTimer } from './adaptive-timer.ts';
+import { followPeerPassword } from './kept-login.ts';
 import { type ClientAddresses, MemberLinks } from './member-links.ts';
 import { comparisonIntervalMs, StateComparison } from './state-comparison.ts';
 import { toTcpOptions } from './tcp-options.ts';
@@ -149,6 +150,11 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
     maybeDefer: (frameBytes, decode) => maybeDefer(options, frameBytes, decode),
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
     onPeerToken: (peer, tokenHash) => peers.peerConnected(peer, tokenHash),
+    onPeerPassword: (peer) =>
+      followPeerPassword(settings, peer, {
+        ...historyClaim(),
+        warn: (text) => telemetry.warn(text),
+      }),
     onPeerConnected: (peer, addresses, _claim, ruleSetMax) => {
       links?.handlePeerConnected(peer, addresses);
       options.onPeerHello(peer, formatAddress(addresses.raft), ruleSetMax);
