@@ -1,6 +1,10 @@
-/** Tells a node's operator when an ACL rule conflicts with the configured password, and when a running node stops asking for one. */
+/**
+ * Stops a node that the ACL rules leave unprotected. Tells its operator when a rule conflicts with the configured password,
+ * and when a running node stops asking for one.
+ */
 
-import { passwordOverrideWarning } from '../../core/control/index.ts';
+import { badOption } from '../../core/base/index.ts';
+import { passwordOverrideWarning, secretAdvice } from '../../core/control/index.ts';
 import type { AccessControl } from '../server/index.ts';
 
 export interface AccessHandlers {
@@ -8,10 +12,10 @@ export interface AccessHandlers {
   /** Called once, when the node has caught up and knows of ACL users. */
   onUsers(): void;
   /**
-   * Called when the node finds its client ports unprotected: at its start, or later because of an ACL rule. The start
-   * lasts until the node has caught up. Throwing then stops the node before it has admitted such a client.
+   * Called when the node finds its client ports unprotected: at its start, or later because of an ACL rule that
+   * another node has accepted. Throwing stops the node before it has admitted such a client.
    */
-  readonly onOpen: ((when: 'atStart' | 'later') => void) | undefined;
+  readonly onOpen: (() => void) | undefined;
 }
 
 export class AccessReports {
@@ -20,7 +24,6 @@ export class AccessReports {
   #override: AccessControl['passwordOverride'] = null;
   #isOpen = false;
   #isUnprotected = false;
-  #isStarting = true;
   #hasUsers = false;
 
   constructor(access: AccessControl, handlers: AccessHandlers) {
@@ -32,7 +35,7 @@ export class AccessReports {
   /** Call before the node opens its ports. */
   checkStart(): void {
     this.#isOpen = this.#access.logins.isOpen;
-    if (this.#hasLostProtection()) this.#handlers.onOpen?.('atStart');
+    this.#checkPorts();
   }
 
   /** Call when the node has started, and after each reload of its password. */
@@ -44,20 +47,21 @@ export class AccessReports {
   }
 
   #usersChanged(): void {
+    this.#checkPorts();
     this.#warnIfOpened();
-    if (this.#hasLostProtection()) this.#handlers.onOpen?.(this.#isStarting ? 'atStart' : 'later');
-    this.#isStarting = false;
     this.#warnOfOverride();
     if (this.#hasUsers || !this.#access.known.hasUsers) return;
     this.#hasUsers = true;
     this.#handlers.onUsers();
   }
 
-  /** Returns true if the ports were protected at the last check, and are not now. */
-  #hasLostProtection(): boolean {
+  /** @throws {LetoError} LETO_BAD_OPTION */
+  #checkPorts(): void {
+    if (this.#access.lacksSecret)
+      throw badOption(`the ACL rules make clients log in, but ${secretAdvice}`);
     const wasUnprotected = this.#isUnprotected;
     this.#isUnprotected = this.#access.isUnprotectedWith();
-    return this.#isUnprotected && !wasUnprotected;
+    if (this.#isUnprotected && !wasUnprotected) this.#handlers.onOpen?.();
   }
 
   #warnIfOpened(): void {

@@ -1,15 +1,17 @@
 /** Puts the parts of access control together for one node. README.md explains them, and what they guarantee. */
 
+import type { ByteString, Reply } from '../../../core/base/index.ts';
 import { defaultUserName } from '../../../core/kv/index.ts';
 import { AccessLog } from './access-log.ts';
 import { ConfirmationWait } from './confirmation-wait.ts';
-import { overrideOf, type Passwords, withPassword } from './default-password.ts';
+import { overrideOf, type Passwords } from './default-password.ts';
 import { Gate, type KnownCommands } from './gate.ts';
 import { KnownUsers, type KnownUsersOptions } from './known-users.ts';
 import { Logins } from './logins.ts';
 import { type CheckedConnection, OpenConnections } from './open-connections.ts';
 import { PeerLogin } from './peer-login.ts';
-import { hasWideAccess } from './wide-access.ts';
+import { type ChangedUsers, refusalOfChange } from './safe-changes.ts';
+import { isUnprotected, lacksSecret } from './wide-access.ts';
 
 interface AccessOptions extends KnownUsersOptions {
   readonly connections: ReadonlySet<CheckedConnection>;
@@ -55,14 +57,20 @@ export class AccessControl {
     if (this.known.state === 'confirmed') this.#wait.release();
   }
 
-  /**
-   * True if the client ports would be unprotected, were this the node's configured password. With a password, `nopass` is
-   * the operator's choice, and the default user's permissions may protect the ports instead.
-   */
+  /** True if the client ports would be unprotected, were this the node's configured password. */
   isUnprotectedWith(configured: Passwords = this.#options.settings): boolean {
-    const user = withPassword(this.known.users.get(defaultUserName), configured);
-    if (!user.isOn || !user.isOpen) return false;
-    return configured.password === null || hasWideAccess(user, this.#options.commands.listed());
+    return isUnprotected(this.known.users.get(defaultUserName), configured, this.#options.commands);
+  }
+
+  /** True if the ACL rules make clients log in, while peers need no secret. */
+  get lacksSecret(): boolean {
+    const { settings, commands } = this.#options;
+    return lacksSecret(this.known.users.get(defaultUserName), settings, commands);
+  }
+
+  /** Returns the error for an ACL change that is unsafe on this node, otherwise null. */
+  refusalOfChange(changed: ChangedUsers, rules: readonly ByteString[] = []): Reply | null {
+    return refusalOfChange(this.#options, this.known.users, changed, rules);
   }
 
   get passwordOverride(): ReturnType<typeof overrideOf> {

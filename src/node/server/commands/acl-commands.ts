@@ -121,15 +121,18 @@ function setUser(
   const rules = joined.slice(0, problemAt < 0 ? undefined : problemAt).map(hashed);
   // The entry may switch the cluster to the latest rule set.
   const latest = replica.machine.ruleSets.at(-1);
+  const changed = new Map<ByteString, User>();
   const refusal = refusalIn(() =>
-    access.known.users.preview(name, rules, passwordRules(settings), latest),
+    changed.set(name, access.known.users.preview(name, rules, passwordRules(settings), latest)),
   );
   if (refusal) return withPlainRule(refusal, joined, rules);
   if (problemAt >= 0)
     return errorReply(
       `ERR Error in ACL SETUSER modifier '${joined[problemAt]}': ${problems[problemAt]}`,
     );
-  return change(context, setUserCommand(name, rules, settings));
+  return (
+    access.refusalOfChange(changed, rules) ?? change(context, setUserCommand(name, rules, settings))
+  );
 }
 
 /** Rewrites an ACL SETUSER error to quote the rule as the client sent it, not with its password already hashed. */
@@ -143,7 +146,8 @@ function withPlainRule(refusal: Reply, words: Args, rules: Args): Reply {
 
 function deleteUsers(context: CommandContext, names: Args): Reply | null {
   if (names.includes(defaultUserName)) return defaultStays;
-  return change(context, deleteUsersCommand(names));
+  const deleted = new Map(names.map((name) => [name, undefined]));
+  return context.node.access.refusalOfChange(deleted) ?? change(context, deleteUsersCommand(names));
 }
 
 /** Returns all users in the order of their names, the default user included. */
