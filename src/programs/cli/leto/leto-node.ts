@@ -13,6 +13,8 @@ import {
   ClusterClock,
   type FromNode,
   formatAddress,
+  loginChoiceOf,
+  loginKindOf,
   type NodePorts,
   type NodeReport,
 } from '../../../core/control/index.ts';
@@ -24,6 +26,7 @@ import {
   loadLevelDb,
   type Node,
   realNowMs,
+  recordLoginIn,
   startNode,
   untilAllAreBlank,
   untilConversionIsSafe,
@@ -110,14 +113,15 @@ export class LetoNode implements Closable {
   protect(reloaded: LetoProtection): void {
     const { secret, tls } = this.#plan.protection;
     const next = { ...reloaded, secret, tls: tls && (reloaded.tls ?? tls) };
+    this.#passOnProtection(next);
     this.#plan = { ...this.#plan, protection: next };
-    this.#passOnProtection();
   }
 
   /** Gives the node what protects its own ports, which leaves out the login of -user. */
-  #passOnProtection(): void {
-    const { password, tls } = this.#plan.protection;
-    this.#node?.protect({ password, tls });
+  #passOnProtection(protection: LetoProtection): void {
+    const { password, tls, asksForNoPassword = false } = protection;
+    if (this.#node) recordLoginIn(this.#plan.folder, loginKindOf(protection));
+    this.#node?.protect({ password, tls, asksForNoPassword });
   }
 
   /** True if the client ports would be unprotected under these settings. Until the data is read, only the settings count. */
@@ -270,15 +274,15 @@ export class LetoNode implements Closable {
     const { folder, id, cluster } = this.#plan;
     const hadData = (await clusterIdIn(folder)) !== null;
     const options = { folder, clusterId, nodeId: id, isNew: true, ...initialMembers(this.#plan) };
-    const disk = new DiskHandle(diskWorker, options);
+    const { protection } = this.#plan;
+    const disk = new DiskHandle(diskWorker, { ...options, login: loginChoiceOf(protection, '-') });
     this.#disk = disk;
     await disk.opened;
     setV8Flags();
     try {
-      const { protection } = this.#plan;
       this.#node = await this.#startNode(disk, clusterId);
       // A reload during the start found no node to pass its settings to.
-      if (protection !== this.#plan.protection) this.#passOnProtection();
+      if (protection !== this.#plan.protection) this.#passOnProtection(this.#plan.protection);
     } catch (error) {
       await disk.close();
       // Startup failed, so delete the data that it created. The exception is a static cluster (--cluster), whose other
@@ -298,23 +302,20 @@ export class LetoNode implements Closable {
       post: (message) => this.#handleNodeMessage(message),
       onDiskFailed: (error) => this.crash(error),
       observer: this.#log,
-      onOpen: (when) => this.#checkOpenPorts(when),
+      onOpen: () => this.#checkOpenPorts(),
       clock: ClusterClock.create(1, realNowMs),
       http: await loadHttp(settings),
     });
   }
 
-  /**
-   * Refuses to start a node that other machines could use without a password. If an ACL rule opens a running node, it only
-   * warns, because someone with the right to do so has just asked for that.
-   */
-  #checkOpenPorts(when: 'atStart' | 'later'): void {
+  /** Stops a node that other machines could use without a password. */
+  #checkOpenPorts(): void {
     const { isInsecure = false, warnings: logged } = this.#plan;
     const warnings = openEndpoints(this.#plan).flatMap((each) =>
-      exposureWarnings(each, isInsecure || when === 'later'),
+      exposureWarnings(each, isInsecure),
     );
     for (const warning of warnings)
-      if (when === 'later' || !logged.includes(warning)) this.#log.warn(`WARNING: ${warning}`);
+      if (!logged.includes(warning)) this.#log.warn(`WARNING: ${warning}`);
   }
 
   #addressesText(): string {
