@@ -15,6 +15,7 @@ import {
   faultyLinksWith,
   Ledger,
   leaderOf,
+  loginChoiceOf,
   type MemberIntent,
   type NodeId,
   type NodeOrder,
@@ -152,6 +153,7 @@ class Supervisor implements ClusterEngine {
         voters: isJoining ? [] : this.#folder.ids,
         isNew: isJoining || !this.#folder.isComplete,
         flush: this.#plan.flush,
+        login: loginChoiceOf(this.#plan, '--'),
       });
       if (threads.letProcessEnd) disk.unref();
       return disk;

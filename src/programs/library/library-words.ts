@@ -15,6 +15,9 @@ export function toLibraryError(error: unknown): unknown {
 /** Turns `--data-dir` into `dataDir`, and `leto-cluster speed 1` into `cluster.speed(1)`. */
 export function inLibraryWords(message: string): string {
   return message
+    .replace('--password-file', '--password')
+    .replace('--tls-cert, --tls-key and --tls-ca', '--tls')
+    .replace('--no-password', '`password: false`')
     .replace(
       /leto-cluster (?:--name \S+ )?([a-z]+)((?: \d+)?)/g,
       (_, verb, value) => `cluster.${verb}(${value.trim()})`,

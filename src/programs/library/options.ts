@@ -61,7 +61,7 @@ const checks = {
   checkQuorum: flag,
   maxMemoryBytes: v.number('a number of bytes'),
   speed: v.number('a number'),
-  password: v.nullable(text),
+  password: v.nullable(v.union([v.string(), v.literal(false)], 'a string, or false')),
   tls: v.custom<TlsSettings>(
     (value) => v.is(v.strictObject({ cert: v.string(), key: v.string(), ca: v.string() }), value),
     'an object of the PEM texts cert, key and ca',

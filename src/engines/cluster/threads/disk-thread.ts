@@ -10,6 +10,7 @@
 
 import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { fromErrorData, LetoError, toErrorData } from '../../../core/base/index.ts';
+import type { LoginChoice } from '../../../core/control/index.ts';
 import { flushingThreadsMax } from '../descriptor-need.ts';
 import { threadOptions } from './node-options.ts';
 
@@ -30,6 +31,8 @@ export interface DiskOptions {
   readonly addresses?: Readonly<Record<string, string>>;
   /** True when this node never had data. Otherwise an empty folder counts as damaged. */
   readonly isNew: boolean;
+  /** What the node will ask of its clients. Absent if the data is not opened to serve any. */
+  readonly login?: LoginChoice;
   /** False for data that is deleted when the cluster stops, and so need not reach the device. */
   readonly flush?: boolean;
 }

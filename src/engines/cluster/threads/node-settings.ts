@@ -3,7 +3,7 @@
  * their type.
  */
 
-import { randomInt } from 'node:crypto';
+import { randomBytes, randomInt } from 'node:crypto';
 import type { ClusterPlan, NodeSettings, NodeView } from '../../../core/control/index.ts';
 
 export const loopback = '127.0.0.1';
@@ -11,6 +11,9 @@ export const loopback = '127.0.0.1';
 const seedMax = 2 ** 48 - 1;
 /** In a lesson without a first leader, a class watches the first timers. From this seed on, none is over at once. */
 const leaderlessSeed = 151;
+
+/** All nodes of a cluster run in this process, so no other process needs to know their secret. */
+const secret = randomBytes(32).toString('hex');
 
 /** Returns the settings of one node. n1 has the first port of each kind, n2 the next, and so on. */
 export function toNodeSettings(
@@ -33,7 +36,8 @@ export function toNodeSettings(
     portFlags: { resp: '--port', raft: '--raft-port', http: '--http-port' },
     advertised: null,
     campaignsFirst: at === 0 && plan.firstLeader,
-    secret: null,
+    secret,
+    keepsData: plan.dataDir !== null,
     prngSeed: plan.firstLeader ? randomInt(seedMax) : leaderlessSeed * (at + 1),
     dataDir,
   };

@@ -1,6 +1,7 @@
 /** Implements `leto -backup`, and the step of `leto -restore` that creates the node's data. */
 
 import { randomUUID } from 'node:crypto';
+import { checkLoginKept, loginChoiceOf } from '../../../core/control/index.ts';
 import { tools } from '../../../node/client/index.ts';
 import { backupFolder, toTlsDialOptions, writeBackup } from '../../../node/runtime/index.ts';
 import { version } from '../own-files.ts';
@@ -33,11 +34,16 @@ export async function backUp(plan: BackupPlan): Promise<void> {
 /**
  * Creates a node's data from a backup, as a new cluster's only member or as one member of --cluster. The cluster id is
  * new, so that nodes of the old cluster do not mistake this node for a peer. Returns a summary to print.
- * @throws {LetoError} whatever `restoreBackup` throws
+ * @throws {LetoError} whatever `restoreBackup` throws; LETO_BAD_OPTION if the node `runsNext`, and would then be refused
  */
-export async function restore(plan: LetoPlan, file: string): Promise<string> {
+export async function restore(
+  plan: LetoPlan,
+  file: string,
+  { runsNext = false } = {},
+): Promise<string> {
   const { folder, id: nodeId, cluster } = plan;
-  const content = await restoreFile(file, ({ takenAt }) => {
+  const content = await restoreFile(file, ({ takenAt, login = null }) => {
+    if (runsNext) checkLoginKept(file, login, loginChoiceOf(plan.protection, '-'));
     const clusterId = cluster ? restoredClusterId(cluster, takenAt) : randomUUID();
     return [{ folder, nodeId, clusterId, ...initialMembers(plan) }];
   });

@@ -71,7 +71,7 @@ async function chooseAction(args: readonly string[]): Promise<() => Promise<void
   if (restoreFile === undefined) return run;
   checkRestore(plan);
   return async () => {
-    print(await restore(plan, restoreFile));
+    print(await restore(plan, restoreFile, { runsNext: !isCheck }));
     await (isCheck ? verify(plan) : run());
   };
 }

@@ -31,10 +31,12 @@ import type { MemberEndpoint } from './join.ts';
 import { type LogLevel, logLevels } from './log.ts';
 import {
   type ClientPorts,
+  checkSecret,
   exposureWarnings,
   type LetoProtection,
   type ListenEndpoint,
   memberAt,
+  needsLogin,
   openEndpoints,
   readProtection,
 } from './protection.ts';
@@ -60,6 +62,8 @@ export interface LetoPlan {
   readonly clusterId?: string;
   /** The Redis or HTTP address of a member of the cluster to join; null when there is none. */
   readonly join: Address | null;
+  /** Set for a node without data that joins with -user. Its log will lack the ACL users until it has caught up. */
+  readonly joinsClusterWithUsers?: true;
   readonly protection: LetoProtection;
   /** From -insecure: other machines may reach a port that nothing protects. */
   readonly isInsecure?: true;
@@ -101,9 +105,11 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
   const http = flags.has('http') ? addressOf(flags, 'http') : null;
   const knownHost = (address: Address) => (isWildcard(address) ? raft.host : address.host);
   const { protection, warnings } = readProtection(flags);
+  checkSecret(protection);
   const isInsecure = Boolean(flags.get('insecure'));
   const folder = folderOf(flags, id);
-  const readsUsers = !flags.get('init') && !flags.has('restore') && holdsNodeData(folder);
+  const hasData = holdsNodeData(folder);
+  const readsUsers = !flags.get('init') && !flags.has('restore') && hasData;
   const exposures = checkPorts({ listen, http, protection, raftBind }, isInsecure, readsUsers);
   return {
     id,
@@ -116,6 +122,7 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
     cluster,
     ...clusterIdOf(flags),
     join: flags.has('join') ? joinAddressOf(flags, protection) : null,
+    ...(flags.has('join') && flags.has('user') && !hasData && { joinsClusterWithUsers: true }),
     protection,
     ...(isInsecure && { isInsecure }),
     follower: readFlag(flags, 'follower', oneOf(followerModes)),
@@ -318,14 +325,14 @@ function checkPorts(
   return endpoints.flatMap((each) => exposureWarnings(each, isInsecure));
 }
 
-function peerEndpoint(address: Address, { secret, tls }: LetoProtection): ListenEndpoint {
+function peerEndpoint(address: Address, { secret }: LetoProtection): ListenEndpoint {
   return {
     flag: 'raftbind',
     address,
     risk: 'anyone there can take over the cluster',
-    isProtected: secret !== null || tls !== null,
-    missingProtection: 'no secret and no encryption',
-    remedy: 'choose a loopback address, give -secret-file or -tls-cert',
+    isProtected: secret !== null,
+    missingProtection: 'no secret',
+    remedy: 'choose a loopback address, give -secret-file',
   };
 }
 
@@ -371,6 +378,9 @@ export function toLetoNodeSettings(plan: LetoPlan, clusterId: string): NodeSetti
     // A cluster's founding node campaigns at once. With a fixed member list (--cluster), there is no such node.
     campaignsFirst: cluster === null,
     ...protection,
+    needsLogin: needsLogin(plan, plan.isInsecure ?? false),
+    keepsData: true,
+    joinsClusterWithUsers: plan.joinsClusterWithUsers ?? false,
     dataDir: folder,
     prngSeed: randomInt(seedMax),
   };

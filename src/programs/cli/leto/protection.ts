@@ -9,6 +9,8 @@ import {
   endOverrideCommand,
   formatAddress,
   isLoopback,
+  loginKindOf,
+  secretAdvice,
   type TlsSettings,
 } from '../../../core/control/index.ts';
 import type { Credentials } from '../../../node/client/index.ts';
@@ -20,6 +22,8 @@ import type { MemberEndpoint } from './http-member.ts';
 /** The contents of the password, peer secret and TLS files. Each is null if its flag was not given. */
 export interface LetoProtection {
   readonly password: string | null;
+  /** From -no-password. */
+  readonly asksForNoPassword?: true;
   readonly secret: string | null;
   readonly tls: TlsSettings | null;
   /** From -user: how to log in to other members. It has no effect on who may log in to this node. */
@@ -37,6 +41,9 @@ interface ReadProtection {
  */
 export function readProtection(flags: FlagValues): ReadProtection {
   const passwordFile = flags.get('password-file');
+  const isOpen = Boolean(flags.get('no-password'));
+  if (isOpen && passwordFile !== undefined)
+    throw badOption('-no-password does not go with -password-file; leave one of them out');
   const secretFile = flags.get('secret-file');
   const files = { cert: flags.get('tls-cert'), key: flags.get('tls-key'), ca: flags.get('tls-ca') };
   const tls = readTls(files, '-', Date.now());
@@ -49,6 +56,7 @@ export function readProtection(flags: FlagValues): ReadProtection {
   const own = userFile === undefined ? null : readPassword(userFile, '-user-password-file');
   const protection = {
     password: password?.value ?? null,
+    ...(isOpen && { asksForNoPassword: isOpen }),
     secret,
     tls,
     ...(user !== undefined && {
@@ -56,6 +64,17 @@ export function readProtection(flags: FlagValues): ReadProtection {
     }),
   };
   return { protection, warnings: [password, own].flatMap((read) => read?.warnings ?? []) };
+}
+
+/**
+ * A peer gets all data, so the Raft port must not be a way around the clients' login. A client's certificate opens that
+ * port too. ACL rules are checked by the node, once it has read them.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkSecret(protection: LetoProtection): void {
+  const kind = loginKindOf(protection);
+  if (kind !== null && protection.secret === null)
+    throw badOption(`clients need a ${kind}, but ${secretAdvice}`);
 }
 
 /** Returns how to reach the member at `address`. Without -user, it is taken to have this node's password. */
@@ -97,13 +116,22 @@ export function openEndpoints({ listen, http, protection }: ClientPorts): Listen
   return http ? [resp, { ...common, flag: 'http', address: http }] : [resp];
 }
 
+/** True if `exposureWarnings` would refuse a client port, were clients admitted without a password. */
+export function needsLogin(ports: ClientPorts, isInsecure: boolean): boolean {
+  return !isInsecure && openEndpoints(ports).some(isExposed);
+}
+
+function isExposed({ address, isProtected }: ListenEndpoint): boolean {
+  return !isLoopback(address) && !isProtected;
+}
+
 /**
  * Returns warnings for a port that is reachable and unprotected on purpose (-insecure).
  * @throws {LetoError} LETO_BAD_OPTION when it is reachable and unprotected without -insecure
  */
 export function exposureWarnings(endpoint: ListenEndpoint, isInsecure: boolean): string[] {
-  const { flag, address, risk, isProtected, missingProtection, remedy } = endpoint;
-  if (isLoopback(address) || isProtected) return [];
+  const { flag, address, risk, missingProtection, remedy } = endpoint;
+  if (!isExposed(endpoint)) return [];
   const text = `-${flag} ${formatAddress(address)} can be reached from other machines, and ${risk}`;
   if (isInsecure) return [`${text}: there is ${missingProtection}`];
   throw badOption(`${text}; ${remedy}, or add -insecure`);

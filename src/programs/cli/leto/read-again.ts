@@ -2,13 +2,19 @@
 
 import { statSync } from 'node:fs';
 import { badOption, toErrorData } from '../../../core/base/index.ts';
-import { formatAddress, isLoopback } from '../../../core/control/index.ts';
+import {
+  checkLoginKept,
+  formatAddress,
+  isLoopback,
+  loginChoiceOf,
+} from '../../../core/control/index.ts';
+import { loginIn } from '../../../node/runtime/index.ts';
 import { withConfigFile } from './config-file.ts';
 import type { FlagValues } from './flags.ts';
 import type { LetoNode } from './leto-node.ts';
 import type { LetoLog } from './log.ts';
 import { type LetoPlan, planLeto } from './plan.ts';
-import { exposureWarnings, openEndpoints } from './protection.ts';
+import { checkSecret, exposureWarnings, openEndpoints } from './protection.ts';
 
 /** The settings with which the node was started. */
 export interface StartSettings {
@@ -28,18 +34,21 @@ export function readAgain(
   node: Pick<LetoNode, 'protection' | 'protect' | 'isUnprotectedWith'>,
   log: LetoLog,
 ): void {
-  const { id } = started.plan;
+  const { id, folder } = started.plan;
   try {
     const warn = (warning: string) => log.warn(`WARNING: ${warning}`);
     const flags = currentFlags(started, warn);
     const plan = planLeto(flags, id);
     const { protection, level } = plan;
+    checkSecret({ ...protection, secret: node.protection.secret });
     const exposed = node.isUnprotectedWith(protection)
       ? checkOpenPorts(started.plan, plan, node)
       : [];
-    for (const warning of new Set([...plan.warnings, ...exposed])) warn(warning);
-    log.setLevel(level);
+    checkLoginKept(folder, loginIn(folder), loginChoiceOf(protection, '-'));
+    // This is the last step that can fail, and it then changes nothing.
     node.protect(protection);
+    log.setLevel(level);
+    for (const warning of new Set([...plan.warnings, ...exposed])) warn(warning);
     log.notice(`${id} has read its certificates, password and log level again`);
     const fixed = fixedChanges(started.plan, plan);
     if (fixed.length > 0) log.warn(`${id} must be restarted to change ${fixed.join(', ')}`);

@@ -1,6 +1,7 @@
 /** The options of `up`. Ranges and combinations are checked in src/core/control, by planCluster. */
 
 import { type Command, Option } from 'commander';
+import { badOption } from '../../../../core/base/index.ts';
 import {
   type ClusterOptions,
   clusterDefaults as defaults,
@@ -37,6 +38,8 @@ type OptionFlags = {
 
 export interface UpFlags extends Omit<OptionFlags, 'maxMemory'>, HostFlags, AccessFlags {
   readonly maxMemory?: TypedSize;
+  /** False with --no-password. */
+  readonly password?: boolean;
   readonly waitTimeout: number;
   readonly readyFile?: string;
   readonly detach?: boolean;
@@ -187,6 +190,7 @@ function addAccessOptions(command: Command): void {
       "keyspace events that every node publishes, in Redis's letters, as in Ex or KEA (default: off)",
     )
     .option('--password-file <file>', 'file whose first line is the password for clients')
+    .option('--no-password', 'open a --data-dir that had a password to clients without one')
     .option('--tls-cert <file>', 'certificate of the nodes; turns on TLS on all ports')
     .option('--tls-key <file>', 'private key of the nodes')
     .option('--tls-ca <file>', 'certificate of the CA that signs the certificates of clients');
@@ -237,6 +241,9 @@ export function readClusterOptions(flags: UpFlags, name: string): ReadOptions {
   const { tlsCert: cert, tlsKey: key, tlsCa: ca } = flags;
   const tls = readTls({ cert, key, ca }, '--', Date.now());
   const { passwordFile, maxMemory } = flags;
+  const isOpen = flags.password === false;
+  if (isOpen && passwordFile !== undefined)
+    throw badOption('--no-password does not go with --password-file; leave one of them out');
   const password =
     passwordFile === undefined ? null : readPassword(passwordFile, '--password-file');
   const unchanged = Object.entries(flagsByOption).map(([option, flag]) => [option, flags[flag]]);
@@ -244,7 +251,7 @@ export function readClusterOptions(flags: UpFlags, name: string): ReadOptions {
     name,
     ...Object.fromEntries(unchanged),
     maxMemoryBytes: maxMemory?.bytes,
-    password: password?.value,
+    password: isOpen ? false : password?.value,
     tls: tls ?? undefined,
   };
   const given = Object.entries(options).filter(([, value]) => value !== undefined);

@@ -55,8 +55,10 @@ export async function up(
     const warning = findPasswordOverride(cluster.view().events);
     notifyParent({ type: 'ready', ...outcome, warning, pageLines });
   };
+  const { password, tls } = options;
+  const access = { ...(password && { password }), ...(tls && { tls }) };
   try {
-    await hostCluster({ start, announce, access: options }, flags, globals);
+    await hostCluster({ start, announce, access }, flags, globals);
   } finally {
     ready.file?.end(ready.hasStarted);
   }
