@@ -14,6 +14,8 @@ import type { TlsSettings } from '../../src/core/control/index.ts';
 const run = promisify(execFile);
 
 const newKey = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'];
+/** A key that Node's OpenSSL reads, but refuses to use. */
+export const weakKey = ['-newkey', 'rsa:1024', '-nodes'];
 
 export class Authority {
   readonly folder: string;
@@ -22,19 +24,19 @@ export class Authority {
     this.folder = folder;
   }
 
-  static async create(t: TestContext): Promise<Authority> {
+  static async create(t: TestContext, key = newKey): Promise<Authority> {
     const folder = await mkdtemp(join(tmpdir(), 'leto-tls-'));
     t.after(() => rm(folder, { recursive: true }));
     const authority = new Authority(folder);
     const names = ['-keyout', 'ca.key', '-out', 'ca.crt', '-subj', '/CN=the CA of a test'];
-    await authority.#openssl('req', '-x509', ...newKey, '-days', '2', ...names);
+    await authority.#openssl('req', '-x509', ...key, '-days', '2', ...names);
     return authority;
   }
 
   /** Signs a certificate that is valid for a day; resolves with the paths of its files. */
-  async sign(name: string): Promise<TlsSettings> {
+  async sign(name: string, key = newKey): Promise<TlsSettings> {
     const names = ['-keyout', `${name}.key`, '-out', `${name}.csr`, '-subj', `/CN=${name}`];
-    await this.#openssl('req', ...newKey, ...names);
+    await this.#openssl('req', ...key, ...names);
     const signing = ['-CA', 'ca.crt', '-CAkey', 'ca.key', '-CAcreateserial', '-days', '1'];
     const files = ['-in', `${name}.csr`, '-out', `${name}.crt`];
     await this.#openssl('x509', '-req', ...signing, ...files);

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -28,6 +29,13 @@ interface SpawnOptions {
   readonly program?: string;
   /** A command prefix, for example to run `leto` in another network namespace. */
   readonly within?: readonly string[];
+}
+
+/** Returns the flags for a secret, which a node needs if its clients must log in. The secret is always the same. */
+export function secretFlags(t: CleanupScope): string[] {
+  const file = join(temporaryFolder(t), 'secret');
+  writeFileSync(file, 'the secret of the nodes in tests', { mode: 0o600 });
+  return ['-secret-file', file];
 }
 
 /** One run of `leto`. */

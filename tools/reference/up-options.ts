@@ -23,6 +23,7 @@ const fileOptions: Partial<Record<keyof UpFlags, string>> = {
 
 const libraryNames = new Map<string, string>([
   ['name', 'name'],
+  ['password', 'password'],
   ...Object.entries(flagsByOption).map(([option, flag]) => [flag, option] as const),
   ...Object.entries(fileOptions),
 ]);

@@ -28,6 +28,13 @@ import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts'
 import { cutLink, eventually, n1, n2, stub } from './fakes.ts';
 import { withClient } from './fault-cluster.ts';
 
+test('the nodes of a cluster share a secret', () => {
+  const plan = planCluster({ transport: 'tcp' });
+  const [one, two] = ['n1', 'n2'].map((id) => toNodeSettings(plan, 'c', nodeView(id)).secret);
+  assert.match(one ?? '', /^[0-9a-f]{64}$/);
+  assert.equal(one, two);
+});
+
 test('the ports count up from those of n1 unless they are free ones, and only n1 campaigns at once', () => {
   const settingsOf = (id: string, options: ClusterOptions) => {
     const { respPort, raftPort, httpPort, campaignsFirst } = toNodeSettings(

@@ -10,7 +10,7 @@ import { attachToMembers } from '../../../src/engines/remote/index.ts';
 import type { MemberAccess } from '../../../src/engines/remote/member-connection.ts';
 import { toTlsDialOptions } from '../../../src/node/transport/index.ts';
 import { Authority } from '../../helpers/certificates.ts';
-import { LetoNodes, until } from '../../helpers/leto.ts';
+import { LetoNodes, secretFlags, until } from '../../helpers/leto.ts';
 import { reservePorts } from '../../helpers/ports.ts';
 import { atEnd, endWithTest } from '../../helpers/resources.ts';
 import { missing } from '../../helpers/tools.ts';
@@ -94,7 +94,7 @@ test('attaching to a remote cluster with a missing or wrong password or TLS cert
 }, async (t) => {
   const [authority, stranger] = await Promise.all([Authority.create(t), Authority.create(t)]);
   const { cert, key, ca } = await authority.sign('node');
-  const nodes = await LetoNodes.create(t);
+  const nodes = await LetoNodes.create(t, { flags: secretFlags(t) });
   const [password, file] = ['a password that is long enough', join(nodes.folder, 'password')];
   await writeFile(file, password, { mode: 0o600 });
   nodes.run(1, '-password-file', file, '-tls-cert', cert, '-tls-key', key, '-tls-ca', ca);

@@ -67,7 +67,7 @@ test('a node tells its operator once when its password is overridden or clients 
   );
   expect(/^$/);
   await client.ask('acl setuser default nopass');
-  expect(/^open later\n.*configpass.*\nhas users$/);
+  expect(/^open\n.*configpass.*\nhas users$/);
   await client.ask('acl setuser ann on');
   expect(/^$/);
   node.protect({ password: 'new', tls: null });
@@ -82,7 +82,7 @@ test('a node tells its operator once when its password is overridden or clients 
 test('a restarted node restores a snapshot of several chunks, and applies the log after it', async (t) => {
   const attach = openDisk(t);
   const before = await start(t, {}, attach);
-  assert.deepEqual(before.notices, ['open atStart']);
+  assert.deepEqual(before.notices, ['open']);
   await before.lead();
   await before.client.check(
     ["eval return(redis.call('append','a',('x'):rep(4e5))) 0", 400_000],
@@ -221,7 +221,7 @@ test('nopass leaves a node with a password unprotected only if the default user 
     notices.length = 0;
     await client.check([`acl setuser default ${rules}`, '+OK']);
     assert.equal(node.isUnprotectedWith({ password: 'sesame' }), wide.includes(rules), rules);
-    assert.equal(notices.includes('open later'), wide.includes(rules), rules);
+    assert.equal(notices.includes('open'), wide.includes(rules), rules);
     assert.equal(node.isUnprotectedWith({ password: null }), true);
   }
 });

@@ -59,7 +59,7 @@ export async function start(
         if (event.type === 'warned') notices.push(event.reason.message);
     },
     onDiskFailed: assert.ifError,
-    onOpen: (when) => notices.push(`open ${when}`),
+    onOpen: () => notices.push('open'),
     observer: {
       wantsCommands: true,
       observe: (activity) => lines.push(activityText(own.id, activity)),

@@ -9,7 +9,7 @@ import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
-import { LetoProcess, until } from '../../helpers/leto.ts';
+import { LetoProcess, secretFlags, until } from '../../helpers/leto.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
 import { missing } from '../../helpers/tools.ts';
 import { root } from '../style/source-files.ts';
@@ -83,7 +83,7 @@ test('/healthz and a password-protected /metrics accept any Host header, except 
   const folder = temporaryFolder(t, 'names');
   writeFileSync(join(folder, 'password'), 'the-password-of-this-test', { mode: 0o600 });
   const hosts = await Hosts.create(t, 2);
-  const protections = [[], ['-password-file', join(folder, 'password')]];
+  const protections = [[], ['-password-file', join(folder, 'password'), ...secretFlags(t)]];
   const nodes = protections.map((protection, at) => {
     const flags = ['-id', 'id1', '-raftdir', join(folder, `${at}`), '-http', '0.0.0.0:4001', '-v'];
     return new LetoProcess(t, [...flags, '-insecure', ...protection], { within: hosts.on(at + 1) });

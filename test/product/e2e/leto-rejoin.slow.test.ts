@@ -6,7 +6,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { listen } from '../../../src/node/platform/index.ts';
-import { LetoNodes, type LetoProcess, until } from '../../helpers/leto.ts';
+import { LetoNodes, type LetoProcess, secretFlags, until } from '../../helpers/leto.ts';
 import { connectTo } from '../../helpers/load.ts';
 import { endWithTest } from '../../helpers/resources.ts';
 import { retryUntil } from '../../helpers/retries.ts';
@@ -259,7 +259,8 @@ test('a node restarted with the wrong password logs "cannot confirm its membersh
   await nodes.command(1, 'leave', 'id3');
   const file = join(nodes.folder, 'password');
   await writeFile(file, 'not that of the others', { mode: 0o600 });
-  await nodes.run(3, '-password-file', file).waitForLog(/cannot confirm its membership.*AUTH/);
+  const node = nodes.run(3, '-password-file', file, ...secretFlags(t));
+  await node.waitForLog(/cannot confirm its membership.*AUTH/);
 });
 
 test('a node of a statically configured cluster logs "has left the cluster" on restart if it was removed while down', async (t) => {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { promisify } from 'node:util';
 import { Authority } from '../../helpers/certificates.ts';
-import { LetoNodes, until } from '../../helpers/leto.ts';
+import { LetoNodes, secretFlags, until } from '../../helpers/leto.ts';
 import { connectTo } from '../../helpers/load.ts';
 import { askByTls, lacksTls } from '../../helpers/redis-cli.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
@@ -88,7 +88,10 @@ async function threeByTls(t: TestContext) {
   // Any certificate signed by the CA is accepted, so the name in it is not checked.
   const tls = { cert, key, ca, checkServerIdentity: () => undefined } as object;
   const flags = ['-tls-cert', files.cert, '-tls-key', files.key, '-tls-ca', files.ca];
-  const nodes = await LetoNodes.create(t, { flags, client: { tls } });
+  const nodes = await LetoNodes.create(t, {
+    flags: [...flags, ...secretFlags(t)],
+    client: { tls },
+  });
   return { nodes, files, ...(await three(nodes)) };
 }
 

@@ -6,8 +6,8 @@ import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { connect } from 'node:tls';
-import { Authority } from '../../helpers/certificates.ts';
-import { LetoNodes, LetoProcess, until } from '../../helpers/leto.ts';
+import { Authority, weakKey } from '../../helpers/certificates.ts';
+import { LetoNodes, LetoProcess, secretFlags, until } from '../../helpers/leto.ts';
 import { connectTo } from '../../helpers/load.ts';
 import { endWithTest } from '../../helpers/resources.ts';
 import { missing } from '../../helpers/tools.ts';
@@ -34,7 +34,7 @@ test('SIGHUP reloads certificates, password and log level without dropping conne
     await authority.sign('after'),
     await authority.identity('client'),
   ];
-  const nodes = await LetoNodes.create(t);
+  const nodes = await LetoNodes.create(t, { flags: secretFlags(t) });
   const at = (name: string) => join(nodes.folder, name);
   const put = (name: string, text: string) => writeFile(at(name), text, { mode: 0o600 });
   const use = async ({ cert, key }: typeof before) => {
@@ -99,7 +99,7 @@ test("SIGHUP reloads the password file even if the node's configuration was read
   const put = (text: string) => writeFile(join(nodes.folder, 'password'), text, { mode: 0o600 });
   await put('first');
   const ports = ['-listen', `:${nodes.respPort(1)}`, '-raftbind', `:${nodes.raftPort(1)}`];
-  const node = new LetoProcess(t, ['-id', 'id1', '-raftdir', 'data', ...ports], {
+  const node = new LetoProcess(t, ['-id', 'id1', '-raftdir', 'data', ...ports, ...secretFlags(t)], {
     cwd: nodes.folder,
     within: ['bash', '-c', 'exec "$@" -config <(echo password-file password)', 'bash'],
   });
@@ -113,4 +113,39 @@ test("SIGHUP reloads the password file even if the node's configuration was read
   await assert.rejects(client.auth('first'), /WRONGPASS/);
   assert.equal(await client.auth('second'), 'OK');
   assert.equal(await node.end('SIGTERM'), 0);
+});
+
+test('a reload with a key that OpenSSL refuses changes nothing, and a start with it says why', {
+  skip: missing('openssl'),
+}, async (t) => {
+  const authority = await Authority.create(t);
+  const [{ cert, key, ca }, client] = [
+    await authority.sign('node'),
+    await authority.identity('client'),
+  ];
+  const file = join(authority.folder, 'password');
+  await writeFile(file, 'old', { mode: 0o600 });
+  const nodes = await LetoNodes.create(t, {
+    flags: [
+      '-password-file',
+      file,
+      '-tls-cert',
+      cert,
+      '-tls-key',
+      key,
+      '-tls-ca',
+      ca,
+      ...secretFlags(t),
+    ],
+    client: { password: 'old', tls: { ...client, checkServerIdentity: () => undefined } },
+  });
+  const node = nodes.run(1);
+  await node.waitForLog(/id1 is running/);
+  await Promise.all([authority.sign('node', weakKey), writeFile(file, 'new')]);
+  node.signal('SIGHUP');
+  await node.waitForLog(/id1 keeps its settings: OpenSSL refuses/);
+  assert.equal(await nodes.ask(1, 'ping'), 'PONG');
+  const second = nodes.run(2);
+  assert.equal(await second.ended(), 2);
+  assert.match(second.log, /^leto: OpenSSL refuses -tls-cert .*\n$/);
 });

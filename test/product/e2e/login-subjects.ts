@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
-import { LetoNodes, LetoProcess, until } from '../../helpers/leto.ts';
+import { LetoNodes, LetoProcess, secretFlags, until } from '../../helpers/leto.ts';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
 import { TestClient } from '../../node/server/test-client.ts';
@@ -43,7 +43,7 @@ export class LetoSubject implements Subject {
   }
 
   static async create(t: TestContext): Promise<LetoSubject> {
-    return new LetoSubject(t, await LetoNodes.create(t));
+    return new LetoSubject(t, await LetoNodes.create(t, { flags: secretFlags(t) }));
   }
 
   get ports() {
@@ -101,7 +101,7 @@ export class LetoSubject implements Subject {
     writeFileSync(file, password ?? '', { mode: 0o600 });
     writeFileSync(
       join(this.nodes.folder, 'leto.conf'),
-      password === null ? '' : `password-file ${file}`,
+      password === null ? 'no-password' : `password-file ${file}`,
     );
   }
 
@@ -149,7 +149,7 @@ export class LibrarySubject implements Subject {
       ...steadyTiming,
       follower: 'proxy' as const,
       ...own,
-      ...(password && { password }),
+      password: password ?? (false as const),
     };
     this.#started = await endWithTest(this.t, startCluster(options));
   }

@@ -9,7 +9,7 @@ import { LocalCluster } from '../../../src/engines/cluster/index.ts';
 import { attachToMembers } from '../../../src/engines/remote/index.ts';
 import { tools } from '../../../src/node/client/index.ts';
 import { sendCommandToNode } from '../../../src/programs/cli/cluster/verbs/send-command-to-node.ts';
-import { LetoNodes, LetoProcess, until } from '../../helpers/leto.ts';
+import { LetoNodes, LetoProcess, secretFlags, until } from '../../helpers/leto.ts';
 import { connectTo } from '../../helpers/load.ts';
 import { Program } from '../../helpers/program.ts';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
@@ -41,7 +41,7 @@ async function createUsers(t: TestContext, port: number): Promise<void> {
 async function startFirstNode(t: TestContext, ...flags: string[]) {
   const files = passwordFiles(t);
   const nodes = await LetoNodes.create(t, {
-    flags: ['-password-file', files.shared, ...flags],
+    flags: ['-password-file', files.shared, ...secretFlags(t), ...flags],
     client: admin,
   });
   const first = nodes.run(1, '-http', `:${nodes.httpPort(1)}`);

@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { startCluster } from '../../../src/programs/library/index.ts';
-import { LetoNodes, until } from '../../helpers/leto.ts';
+import { LetoNodes, secretFlags, until } from '../../helpers/leto.ts';
 import { Program } from '../../helpers/program.ts';
 import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 import { TestClient } from '../../node/server/test-client.ts';
@@ -21,7 +21,7 @@ function passwordFile(t: TestContext): string {
 }
 
 async function setUp(t: TestContext) {
-  const nodes = await LetoNodes.create(t);
+  const nodes = await LetoNodes.create(t, { flags: secretFlags(t) });
   const ask = async (number: number, ...lines: string[]) => {
     const client = await TestClient.connect(t, nodes.respPort(number));
     client.send(...lines);
@@ -55,15 +55,16 @@ test('leto warns of an override when it begins, at each start and at each reload
   assert.equal(await ask(1, 'auth sesame'), '+OK');
 });
 
-test('leto warns when a reload or configpass leaves it without a password, and when nobody can log in', async (t) => {
+test('leto warns when a reload or configpass leaves it without a password, and when nobody can log in as the default user', async (t) => {
   const { nodes, ask } = await setUp(t);
   const config = join(nodes.folder, 'leto.conf');
   writeFileSync(config, `password-file ${passwordFile(t)}`);
   const node = nodes.run(1, '-config', config);
   await node.waitForLog(/becameLeader/);
+  await ask(1, 'auth sesame', 'acl setuser admin on >s +@all');
   await ask(1, 'auth sesame', 'acl setuser default resetpass', 'acl setuser default configpass');
   await node.waitForLog(/nobody can log in as the default user; .* have another user send/);
-  writeFileSync(config, '');
+  writeFileSync(config, 'no-password');
   node.signal('SIGHUP');
   await node.waitForLog(/clients now need no password/);
   await ask(1, 'acl setuser default >other', 'acl setuser default configpass');
@@ -75,9 +76,14 @@ test('leto does not open a public port without -insecure if an ACL rule has remo
   const flags = [...withPassword, ...onAllAddresses(1)];
   const first = nodes.run(1, ...flags);
   await first.waitForLog(/becameLeader/);
-  await ask(1, 'auth sesame', 'acl setuser default nopass');
-  await first.waitForLog(/WARNING: -listen .* can be reached from other machines/);
+  const opening = ['auth sesame', 'acl setuser default nopass'];
+  assert.match(await ask(1, ...opening), /^-ERR this would let anyone on another machine in/);
+  assert.match(await ask(1, 'get a'), /^-NOAUTH/);
   await first.end('SIGKILL');
+  const local = nodes.run(1, ...withPassword);
+  await local.waitForLog(/becameLeader/);
+  assert.equal(await ask(1, ...opening), '+OK');
+  await local.end('SIGKILL');
   const refused = nodes.run(1, ...flags);
   assert.equal(await refused.ended(), 2);
   assert.match(refused.log, /nopass .* send ACL SETUSER default configpass, or add -insecure/);
@@ -93,6 +99,16 @@ test('a node with a public port exits if it learns, while it catches up after it
   const node = nodes.run(3, ...withPassword, ...onAllAddresses(3));
   await node.waitForLog(/nopass/);
   assert.equal(await node.ended(), 2);
+});
+
+test('a running node with a public port exits if a node on loopback removes the password', async (t) => {
+  const { nodes, ask, withPassword, onAllAddresses } = await setUp(t);
+  await nodes.run(1, ...withPassword).waitForLog(/becameLeader/);
+  const second = await nodes.join(2, 1, ...withPassword, ...onAllAddresses(2));
+  await nodes.join(3, 1, ...withPassword);
+  assert.equal(await ask(1, 'auth sesame', 'acl setuser default nopass'), '+OK');
+  assert.equal(await second.ended(), 2);
+  assert.match(second.log, /nopass .* send ACL SETUSER default configpass, or add -insecure/);
 });
 
 test('a password that was set with ACL protects a public port, and data without one does not', async (t) => {
@@ -159,6 +175,7 @@ test('leto opens a public port on which a client without a password may only sen
   const { nodes, ask, withPassword, onAllAddresses } = await setUp(t);
   const first = nodes.run(1, ...withPassword);
   await first.waitForLog(/becameLeader/);
+  await ask(1, 'auth sesame', 'acl setuser admin on >s +@all');
   assert.equal(await ask(1, 'auth sesame', 'acl setuser default reset on nopass +ping'), '+OK');
   await first.end('SIGTERM');
   await nodes.run(1, ...withPassword, ...onAllAddresses(1)).waitForLog(/becameLeader/);

@@ -5,7 +5,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { Authority } from '../../helpers/certificates.ts';
-import { LetoProcess, until } from '../../helpers/leto.ts';
+import { LetoProcess, secretFlags, until } from '../../helpers/leto.ts';
 import { reserveRaftdPorts } from '../../helpers/ports.ts';
 import { atEnd, temporaryFolder } from '../../helpers/resources.ts';
 import { missing } from '../../helpers/tools.ts';
@@ -72,7 +72,8 @@ test("a new node needs the cluster's password and TLS settings to join through a
 }, async (t) => {
   const { cwd, leto } = await terminals(t);
   const { cert, key, ca } = await (await Authority.create(t)).sign('node');
-  const tls = ['-tls-cert', cert, '-tls-key', key, '-tls-ca', ca];
+  const secret = secretFlags(t);
+  const tls = ['-tls-cert', cert, '-tls-key', key, '-tls-ca', ca, ...secret];
   await writeFile(join(cwd, 'right'), 'ses:åme\n', { mode: 0o600 });
   await writeFile(join(cwd, 'wrong'), 'barley\n', { mode: 0o600 });
   await leto('-p 4001 -password-file right node.1', ...tls).waitForLog(/is running/);
@@ -82,7 +83,7 @@ test("a new node needs the cluster's password and TLS settings to join through a
     assert.notEqual(await node.ended(), 0);
     assert.match(node.log, /give its client password with -password-file/);
   }
-  const plain = leto('-p 4002 -join localhost:4001 -password-file right node.2');
+  const plain = leto('-p 4002 -join localhost:4001 -password-file right node.2', ...secret);
   await plain.waitForLog(/if it uses TLS, give -tls-cert/);
   await plain.end('SIGTERM');
   await leto('-p 4002 -join localhost:4201 node.2', ...tls).waitForLog(

@@ -22,6 +22,8 @@ export interface DataFixture {
   /** The folder is the `-raftdir` of `leto`, or the `--data-dir` of `leto-cluster`. */
   readonly program: 'leto' | 'leto-cluster';
   readonly hasBackup: boolean;
+  /** True if the data has last run with a password. */
+  readonly hadPassword?: true;
   readonly state: StoredState;
 }
 

@@ -98,6 +98,13 @@ async function withCluster(dataDir: string, leaders: readonly string[], use: Use
   }
 }
 
+/** Checks that data which had a password is refused without one, and then takes the password off. */
+async function dropPassword({ hadPassword }: DataFixture, dataDir: string): Promise<void> {
+  if (!hadPassword) return;
+  await assert.rejects(startCluster({ dataDir }), { message: /^clients needed a password/ });
+  await (await startCluster({ dataDir, password: false })).close();
+}
+
 function testData(fixture: DataFixture): void {
   const { commit, name, program, state } = fixture;
   // The fixtures named `leto` and `cluster` hold the data of a release. Each of the others covers one storage format
@@ -115,6 +122,7 @@ function testData(fixture: DataFixture): void {
       assert.equal(lines.at(-1), 'ok');
     }
     assert.deepEqual(readFiles(data), files);
+    await dropPassword(fixture, data);
     await run(state.voters, (port) => checkAndWrite(port, state));
     if (isOfRelease)
       await run(state.voters.slice(-1), (port) => checkState(port, withWrittenKey(state)));
@@ -126,6 +134,7 @@ function testBackup(fixture: DataFixture): void {
   test(`backup "${name}" written by commit ${commit} restores completely and accepts writes`, async (t) => {
     const { dataDir } = await restoreFixture(t, fixture);
     forgetDowntime(dataDir);
+    await dropPassword(fixture, dataDir);
     await withCluster(dataDir, ['n1'], (port) => checkAndWrite(port, { ...state, voters: ['n1'] }));
   });
 }

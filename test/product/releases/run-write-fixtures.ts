@@ -8,7 +8,7 @@
  */
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../../helpers/leto.ts';
 import { reservePorts } from '../../helpers/ports.ts';
@@ -44,6 +44,8 @@ interface Recipe {
    * True if the build cannot reopen its own data, so the backup must be written before the kill.
    */
   readonly isUnreadable?: boolean;
+  /** True to run the one-node `leto-cluster` once more, with a password, before its files are read. */
+  readonly hadPassword?: true;
 }
 
 const basics: FeatureName[] = ['strings', 'lifetimes', 'sessions'];
@@ -86,6 +88,7 @@ const recipes: Record<string, Record<string, Recipe>> = {
   },
   '36c600c': { 'snapshot-12': { features: [...untilUsers, 'owners'], hasBackup: true } },
   '2579a94': { 'snapshot-13': { features: allFeatures, hasBackup: true } },
+  df695e8: { 'backup-2': { features: basics, hasBackup: true, hadPassword: true } },
 };
 
 /** The operations that differ between `leto` and `leto-cluster`. */
@@ -155,8 +158,17 @@ async function snapshotWithinCommand(build: EarlierBuild, port: number): Promise
   await build.run('leto-cluster', 'disk n1 ok');
 }
 
+/** Leaves the data as it is after a run with a password, and takes the backup during that run. */
+async function backUpWithPassword(build: EarlierBuild, port: number): Promise<void> {
+  writeFileSync(join(build.folder, 'password'), 'sesame', { mode: 0o600 });
+  const up = `up --headless --data-dir ${dataName} --port ${port} --password-file password`;
+  await build.start('leto-cluster', up, /ready/);
+  await build.run('leto-cluster', `backup ${backupName} --password-file password`);
+  await build.kill();
+}
+
 async function writeFixture(build: EarlierBuild, commit: string, name: string, recipe: Recipe) {
-  const { features, snapshot, hasBackup = false } = recipe;
+  const { features, snapshot, hasBackup = false, hadPassword } = recipe;
   const port = await reservePorts(10);
   const program = recipe.nodes === 'leto' ? 'leto' : 'leto-cluster';
   const nodes =
@@ -175,14 +187,17 @@ async function writeFixture(build: EarlierBuild, commit: string, name: string, r
   }
   if (recipe.isUnreadable) await build.run('leto-cluster', `backup ${backupName}`);
   await build.kill();
+  if (hadPassword) await backUpWithPassword(build, port);
   const files = new Map([...readFiles(build.folder)].filter(([path]) => path.startsWith(dataName)));
   const versions = [...(await versionsIn(join(build.folder, dataName)))].sort().join(', ');
-  if (hasBackup) {
-    if (!recipe.isUnreadable) await nodes.backUp();
-    files.set(backupName, readFileSync(join(build.folder, backupName)));
-  }
+  const backup = join(build.folder, backupName);
+  if (hasBackup && !existsSync(backup)) await nodes.backUp();
+  if (hasBackup) files.set(backupName, readFileSync(backup));
   for (const [path, file] of files) assert.ok(!file.includes(build.folder), `${path} holds a path`);
-  saveFixture({ commit, name, program, hasBackup, state }, files);
+  saveFixture(
+    { commit, name, program, hasBackup, ...(hadPassword && { hadPassword }), state },
+    files,
+  );
   process.stdout.write(`${commit} ${name}: ${versions}\n`);
 }
 

@@ -10,6 +10,7 @@ import { visitState } from '../../../src/node/storage/index.ts';
 import { formatVersion } from '../../../src/node/storage/leveldb/format-version.ts';
 import { clockMarkName } from '../../../src/node/storage/log/clock-mark-file.ts';
 import { markName } from '../../../src/node/storage/log/synced-mark.ts';
+import { loginRecordName } from '../../../src/node/storage/login-record.ts';
 import { newMachine } from '../../helpers/machines.ts';
 import { backupName } from './data-fixture.ts';
 
@@ -36,6 +37,9 @@ export async function versionsIn(folder: string): Promise<Set<string>> {
     }
     if (existsSync(join(node, 'raft-log', markName))) found.add('synced mark 1');
     if (existsSync(join(node, 'raft-log', clockMarkName))) found.add('clock mark 1');
+    const login = join(node, 'raft-log', loginRecordName);
+    if (existsSync(login))
+      found.add(`login record ${versionInLine(readFileSync(login, 'latin1'))}`);
     let isFirst = true;
     await visitState(node, {
       takeChunk: (data) => {
@@ -61,12 +65,19 @@ const neverReleased = ['entry 8', 'snapshot 11'];
  * snapshots are found by trying each number, so that a new one cannot be forgotten here.
  */
 export function knownVersions(): string[] {
-  const header = encodeHeader({ index: beforeLog, term: noTerm, takenAt: '', writtenBy: '' });
+  const header = encodeHeader({
+    index: beforeLog,
+    term: noTerm,
+    takenAt: '',
+    writtenBy: '',
+    login: 'password',
+  });
   const latest = {
     'node data': formatVersion,
     'chunk file': 1,
     'synced mark': 1,
     'clock mark': 1,
+    'login record': 1,
     backup: versionInLine(header),
     entry: latestReadBy((version) => newMachine().apply(String.fromCharCode(version))),
     snapshot: latestReadBy((version) =>

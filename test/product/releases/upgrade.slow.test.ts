@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
-import { LetoNodes, type LetoProcess } from '../../helpers/leto.ts';
+import { LetoNodes, type LetoProcess, secretFlags } from '../../helpers/leto.ts';
 import { missingOn, WriteLoad } from '../../helpers/load.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
 import { TestClient } from '../../node/server/test-client.ts';
@@ -83,9 +83,7 @@ class MixedCluster {
 }
 
 test('a rolling upgrade from 0.7.0 under load, with one rollback, loses no acknowledged write', async (t) => {
-  const secret = join(temporaryFolder(t), 'secret');
-  writeFileSync(secret, 'the secret of this test, which is long enough', { mode: 0o600 });
-  const cluster = await MixedCluster.start(t, release070, '-secret-file', secret);
+  const cluster = await MixedCluster.start(t, release070, ...secretFlags(t));
   const load = new WriteLoad(() => cluster.leaderPort(), 4);
   t.after(() => load.stop());
   const steps = [
@@ -220,6 +218,7 @@ test('followers forward writes during an upgrade from 0.7.0 with a password, and
     'proxy',
     '-password-file',
     file,
+    ...secretFlags(t),
   ]);
   await cluster.form();
   const passwords = new Map(numbers.map((number) => [number, 'old']));
@@ -242,5 +241,56 @@ test('followers forward writes during an upgrade from 0.7.0 with a password, and
     await cluster.processes.get(number)?.waitForLog(/password and log level again/);
     passwords.set(number, 'new');
     await writeThroughAll();
+  }
+});
+
+test('a cluster of 0.7.0 with a password and ACL users gets its secret node by node, and can be rolled back', async (t) => {
+  const file = join(temporaryFolder(t), 'password');
+  writeFileSync(file, 'sesame', { mode: 0o600 });
+  const oldProgram = join(await releaseBuild(release070), 'bin', 'leto.js');
+  const nodes = await LetoNodes.create(t, { client: { password: 'sesame' } });
+  const cluster = new MixedCluster(nodes, oldProgram, [
+    '-follower',
+    'proxy',
+    '-password-file',
+    file,
+  ]);
+  await cluster.form();
+  await nodes.command(1, 'acl', 'setuser', 'app', 'on', '>s', '~app:*', '+@all');
+  let count = 0;
+  const writeThrough = async (...serving: number[]) => {
+    await nodes.ready(...serving);
+    for (const number of serving) {
+      const client = await TestClient.connect(t, nodes.respPort(number));
+      count += 1;
+      await client.check(
+        ['get app:n', /^-NOAUTH/],
+        ['auth app s', '+OK'],
+        ['incr app:n', count],
+        ['incr other', /^-NOPERM/],
+      );
+    }
+  };
+  const secret = secretFlags(t);
+  const restart = async (number: number, version: 'old' | 'new') => {
+    await cluster.stop(number);
+    await cluster.run(number, version, ...secret).waitForLog(/is running/);
+  };
+
+  await cluster.stop(3);
+  const refused = cluster.run(3, 'new');
+  assert.equal(await refused.ended(), 2);
+  assert.match(refused.log, /start every node with -secret-file/);
+  // The nodes without the secret serve while they are the majority, and then those with it.
+  await cluster.run(3, 'new', ...secret).waitForLog(/cannot connect to id1: it has no secret/);
+  await writeThrough(1, 2);
+  await restart(1, 'new');
+  await writeThrough(1, 3);
+  await restart(2, 'old');
+  await restart(3, 'old');
+  await writeThrough(1, 2, 3);
+  for (const number of [2, 3]) {
+    await restart(number, 'new');
+    await writeThrough(1, 2, 3);
   }
 });

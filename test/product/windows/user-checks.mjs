@@ -112,11 +112,13 @@ test('leto reads files saved by PowerShell and Notepad, and can verify, back up 
   const port = takePorts(2);
   const password = Buffer.from('\ufeffhorse\r\n', 'utf16le');
   writeFileSync(join(user.home, 'password.txt'), password, { mode: 0o600 });
+  writeFileSync(join(user.home, 'secret.txt'), 'the secret of this test\r\n', { mode: 0o600 });
   const lines = [
     '\ufeffid = a',
     `listen :${port}`,
     `raftbind :${port + 1}`,
     'raftdir ~/data # keys',
+    'secret-file secret.txt',
   ];
   writeFileSync(join(user.home, 'leto.conf'), lines.join('\r\n'));
   const flags = ['-config', 'leto.conf', '-password-file', 'password.txt'];

@@ -148,8 +148,15 @@ test('non-loopback addresses are allowed once both a client password and a peer 
   const [password, secret] = [`-password-file ${file}`, `-secret-file ${file}`];
   const open = /^-listen 10\.0\.0\.7:5379 can be .* give -password-file or -tls-cert, or add/;
   assert.throws(() => plan(`${everywhere} ${secret}`), { message: open });
-  const openRaft = /^-raftbind 10\.0\.0\.7:15379 can be .* give -secret-file or -tls-cert, or add/;
-  assert.throws(() => plan(`${everywhere} ${password}`), { message: openRaft });
+  const openRaft = /^-raftbind 10\.0\.0\.7:15379 can be .* give -secret-file, or add/;
+  assert.throws(() => plan('-id id1 -raftbind 10.0.0.7:15379'), { message: openRaft });
+  for (const flags of [everywhere, '-id id1', '-id id1 -insecure'])
+    assert.throws(() => plan(`${flags} ${password}`), {
+      message: /^clients need a password, but .* -secret-file/,
+    });
+  assert.throws(() => plan(`-id id1 -no-password ${password} ${secret}`), {
+    message: /^-no-password does not go with/,
+  });
   const { protection, warnings } = plan(`${everywhere} ${password} ${secret}`);
   const text = 'a secret of this test';
   assert.deepEqual(protection, {

@@ -9,6 +9,7 @@ import { LetoLog } from '../../../src/programs/cli/leto/log.ts';
 import { planLeto } from '../../../src/programs/cli/leto/plan.ts';
 import type { LetoProtection } from '../../../src/programs/cli/leto/protection.ts';
 import { readAgain } from '../../../src/programs/cli/leto/read-again.ts';
+import { secretFlags } from '../../helpers/leto.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
 import { copyVersion1Folder } from '../../node/storage/version-1-data.ts';
 import { PlainAuthority } from './plain-authority.ts';
@@ -21,7 +22,8 @@ function reload(t: TestContext, first: string, ...later: string[]) {
     writeFileSync(config, text.replace(/^password$/m, `password-file ${passwordFile}`));
   writeFileSync(passwordFile, 'sesame', { mode: 0o600 });
   save(first);
-  const given = new Map(Object.entries({ id: 'id1', config }));
+  const [, secret = ''] = secretFlags(t);
+  const given = new Map(Object.entries({ id: 'id1', config, 'secret-file': secret }));
   const flags = withConfigFile(given);
   const plan = planLeto(flags);
   const node = {

@@ -1,32 +1,22 @@
-/** Tests that the TLS files which `openssl` writes are accepted. */
+/** Tests which of the TLS files that `openssl` writes are accepted. */
 
 import assert from 'node:assert/strict';
-import { chmod } from 'node:fs/promises';
-import { type TestContext, test } from 'node:test';
+import { test } from 'node:test';
 import { readTls } from '../../../src/programs/cli/shell/tls-files.ts';
-import { Authority } from '../../helpers/certificates.ts';
+import { Authority, weakKey } from '../../helpers/certificates.ts';
 import { missing } from '../../helpers/tools.ts';
 
-const openssl = { skip: missing('openssl') };
-
-async function signed(t: TestContext) {
-  const authority = await Authority.create(t);
-  return { authority, files: await authority.sign('node') };
-}
-
-test(
-  'a matching certificate, key and CA are accepted, with a warning if others can read the key',
-  openssl,
-  async (t) => {
-    const { files } = await signed(t);
-    const read = readTls(files, '-', Date.now());
-    assert.match(read?.tls.key ?? '', /PRIVATE KEY/);
-    assert.deepEqual(read?.warnings, []);
-    await chmod(files.key, 0o644);
-    const [warning = ''] = readTls(files, '--', Date.now())?.warnings ?? [];
-    assert.match(
-      warning,
-      /^--tls-key .* can be read by other users of this machine; run chmod 600$/,
-    );
-  },
-);
+test('a matching certificate, key and CA are accepted, unless OpenSSL finds a key too weak', {
+  skip: missing('openssl'),
+}, async (t) => {
+  const [strong, weak] = await Promise.all([Authority.create(t), Authority.create(t, weakKey)]);
+  assert.match(readTls(await strong.sign('node'), '-', Date.now())?.key ?? '', /PRIVATE KEY/);
+  for (const [files, message] of [
+    [
+      await strong.sign('weak', weakKey),
+      /^OpenSSL refuses -tls-cert .*weak\.crt \(.*too small\); make/,
+    ],
+    [await weak.sign('node'), /^OpenSSL refuses the CA of -tls-cert .* \(.*too small\); make/],
+  ] as const)
+    assert.throws(() => readTls(files, '-', Date.now()), { code: 'LETO_BAD_OPTION', message });
+});

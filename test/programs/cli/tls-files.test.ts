@@ -1,13 +1,16 @@
 /** Tests how the files given to -tls-cert, -tls-key and -tls-ca are read and validated. */
 
 import assert from 'node:assert/strict';
+import { chmodSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import type { TlsSettings } from '../../../src/core/control/index.ts';
+import { isWindows } from '../../../src/node/platform/system.ts';
 import { parseFlags } from '../../../src/programs/cli/leto/flags.ts';
 import { planLeto } from '../../../src/programs/cli/leto/plan.ts';
 import { readTls } from '../../../src/programs/cli/shell/tls-files.ts';
+import { secretFlags } from '../../helpers/leto.ts';
 import { PlainAuthority } from './plain-authority.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
@@ -81,13 +84,33 @@ test('a certificate that has expired or is not yet valid is rejected', async (t)
   assert.throws(() => readTls(outliving, '-', Date.now() + dayMs / 2), /the CA of .* expired/);
 });
 
-test('with TLS, leto may listen on non-loopback addresses without a password or secret', async (t) => {
+test('with TLS, leto may listen on non-loopback addresses without a password, but needs a secret', (t) => {
   const { cert, key, ca } = new PlainAuthority(t).sign('node');
   const everywhere = '-id id1 -listen 10.0.0.7:5379 -raftbind 10.0.0.7:15379'.split(' ');
-  const flags = parseFlags([...everywhere, '-tls-cert', cert, '-tls-key', key, '-tls-ca', ca]);
-  assert.ok(flags);
-  const { protection, warnings } = planLeto(flags);
+  const tls = ['-tls-cert', cert, '-tls-key', key, '-tls-ca', ca];
+  const plan = (...more: string[]) =>
+    planLeto(parseFlags([...everywhere, ...tls, ...more]) ?? assert.fail());
+  assert.throws(plan, { message: /^clients need a certificate, but .* -secret-file/ });
+  const { protection, warnings } = plan(...secretFlags(t));
   assert.match(protection.tls?.cert ?? '', /BEGIN CERTIFICATE/);
-  assert.equal(warnings.length, 1);
-  assert.match(warnings[0] ?? '', /any certificate of the -tls-ca counts as a node/);
+  assert.deepEqual(warnings, []);
+});
+
+test('a private key that others can read is refused, in whichever file it is', {
+  skip: isWindows && 'Windows has no file modes',
+}, async (t) => {
+  const { authority, files } = signed(t);
+  const both = await put(
+    authority,
+    readFileSync(files.cert, 'utf8') + readFileSync(files.key, 'utf8'),
+  );
+  const read = (changed: Partial<TlsSettings>) => () =>
+    readTls({ ...files, ...changed }, '--', Date.now());
+  for (const file of [both, files.cert, files.ca]) chmodSync(file, 0o644);
+  assert.match(read({})()?.key ?? '', /PRIVATE KEY/);
+  assert.throws(read({ cert: both }), { message: /^--tls-cert .* can be read by other users/ });
+  chmodSync(files.key, 0o644);
+  assert.throws(read({}), {
+    message: /^--tls-key .* can be read by other users .* run chmod 600 .*node\.key$/,
+  });
 });

@@ -108,8 +108,7 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
   checkSecret(protection);
   const isInsecure = Boolean(flags.get('insecure'));
   const folder = folderOf(flags, id);
-  const hasData = holdsNodeData(folder);
-  const readsUsers = !flags.get('init') && !flags.has('restore') && hasData;
+  const readsUsers = !flags.get('init') && !flags.has('restore') && holdsNodeData(folder);
   const exposures = checkPorts({ listen, http, protection, raftBind }, isInsecure, readsUsers);
   return {
     id,
@@ -122,7 +121,7 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
     cluster,
     ...clusterIdOf(flags),
     join: flags.has('join') ? joinAddressOf(flags, protection) : null,
-    ...(flags.has('join') && flags.has('user') && !hasData && { joinsClusterWithUsers: true }),
+    ...unknownUsersOf(flags, folder),
     protection,
     ...(isInsecure && { isInsecure }),
     follower: readFlag(flags, 'follower', oneOf(followerModes)),
@@ -212,6 +211,14 @@ function clusterIdOf(flags: FlagValues): Pick<LetoPlan, 'clusterId'> {
   if (!/^[\w-]{1,64}$/.test(clusterId))
     throw badFlag('cluster-id', 'must be the id that leto -init prints');
   return { clusterId };
+}
+
+function unknownUsersOf(
+  flags: FlagValues,
+  folder: string,
+): Pick<LetoPlan, 'joinsClusterWithUsers'> {
+  const joinsAsUser = flags.has('join') && flags.has('user');
+  return joinsAsUser && !holdsNodeData(folder) ? { joinsClusterWithUsers: true } : {};
 }
 
 function folderOf(flags: FlagValues, id: NodeId | null): string {
