@@ -24,11 +24,19 @@ function helloOf(version: number, ...added: number[]): Uint8Array {
   return writer.take();
 }
 
-test('a hello names protocol version 9, the rule set and the hash of a token', () => {
+test('a hello names protocol version 9, the rule set, the hash of a token, and whether there is a password', () => {
   const hello = { clusterId, from: sender, to: receiver, advertisedAddresses: null, ...hasHistory };
-  assert.deepEqual(encodeHello({ ...hello, ruleSetMax: 3 }, null), helloOf(9, 9, 3, 0));
+  assert.deepEqual(encodeHello({ ...hello, ruleSetMax: 3 }, null), helloOf(9, 9, 3, 0, 0));
   const withToken = encodeHello({ ...hello, ruleSetMax: 3, tokenHash: 'abc' }, null);
   assert.equal(decodeHello(withToken, clusterId, receiver).tokenHash, 'abc');
+  const withPassword = encodeHello({ ...hello, ruleSetMax: 3, hasPassword: true }, null);
+  const of070 = helloOf(6, 9, 7, 0);
+  assert.deepEqual(
+    [withPassword, withToken, of070].map(
+      (each) => decodeHello(each, clusterId, receiver).hasPassword,
+    ),
+    [true, false, false],
+  );
 });
 
 test('a hello is accepted only if its versions include 9', () => {

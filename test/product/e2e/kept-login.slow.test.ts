@@ -110,7 +110,7 @@ test('up and startCluster refuse a data folder that had a password, each in its 
     /does not go with/,
   );
   assert.equal((await up('--no-password')).code, 0);
-  assert.match((await program.run('send', 'ping')).stdout, /PONG/);
+  assert.match((await program.run('send', 'leader', 'ping')).stdout, /PONG/);
 });
 
 test('a new node without a password stops when a member has one, although it could log in as a user', async (t) => {
