@@ -30,7 +30,7 @@ import {
   type Transport,
 } from '../transport/index.ts';
 import { AdaptiveTimer } from './adaptive-timer.ts';
-import { followPeerPassword } from './kept-login.ts';
+import { PeerPasswords } from './kept-login.ts';
 import { type ClientAddresses, MemberLinks } from './member-links.ts';
 import { comparisonIntervalMs, StateComparison } from './state-comparison.ts';
 import { toTcpOptions } from './tcp-options.ts';
@@ -145,16 +145,16 @@ async function openTcp(options: PeerNetworkOptions, onMessage: OnMessage): Promi
   let links: MemberLinks | null = null;
   let transport: FaultyTransport | null = null;
   const { peers } = options.clients.access;
+  const passwords = new PeerPasswords(settings, replica, (text) => telemetry.warn(text));
   const handlers: TcpHandlers = {
-    onMessage,
+    onMessage: (message) => {
+      passwords.heard(message);
+      onMessage(message);
+    },
     maybeDefer: (frameBytes, decode) => maybeDefer(options, frameBytes, decode),
     onPeerLost: (peer) => handlePeerLost(options, transport, peer),
     onPeerToken: (peer, tokenHash) => peers.peerConnected(peer, tokenHash),
-    onPeerPassword: (peer) =>
-      followPeerPassword(settings, peer, {
-        ...historyClaim(),
-        warn: (text) => telemetry.warn(text),
-      }),
+    onPeerPassword: (peer, hasPassword) => passwords.peerConnected(peer, hasPassword),
     onPeerConnected: (peer, addresses, _claim, ruleSetMax) => {
       links?.handlePeerConnected(peer, addresses);
       options.onPeerHello(peer, formatAddress(addresses.raft), ruleSetMax);

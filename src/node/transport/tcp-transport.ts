@@ -52,8 +52,8 @@ export interface TcpHandlers extends TransportHandlers {
   ): void;
   /** Called when any peer has connected, with the hash of the token with which it logs in to the client port. */
   onPeerToken?(peer: NodeId, tokenHash: string): void;
-  /** Called when a peer that has a password for its clients has connected, before anything else. */
-  onPeerPassword?(peer: NodeId): void;
+  /** Called first when any peer has connected, with whether it has a password for its clients. */
+  onPeerPassword?(peer: NodeId, hasPassword: boolean): void;
   /** Called when an inbound connection that `onPeerConnected` reported has closed. */
   onPeerDisconnected?(peer: NodeId): void;
   /** Called with the sentence "cannot connect to <peer>: <reason>". */
@@ -206,7 +206,7 @@ export class TcpTransport implements Transport {
   /** Registers a peer's inbound connection, and closes any older connection, which the peer has abandoned. */
   #admit(socket: Socket, hello: ReceivedHello): void {
     const { from, advertisedAddresses, isBlank, isAwaitingClaim, tokenHash } = hello;
-    if (hello.hasPassword) this.#handlers.onPeerPassword?.(from);
+    this.#handlers.onPeerPassword?.(from, hello.hasPassword ?? false);
     this.#pendingHandshakes.release(socket);
     this.#inboundSockets.get(from)?.destroy();
     this.#inboundSockets.set(from, socket);
