@@ -127,6 +127,12 @@ test('a new node without a password stops when a member has one, although it cou
   assert.match(await ask(2, 'get a'), /^-NOAUTH/);
 });
 
+test('a member of a static cluster that lacks the password of the others stops before it has any data', async (t) => {
+  const { nodes, secret, guarded } = await setUp(t);
+  for (const number of [1, 2]) nodes.runStatic(number, ...guarded);
+  await assertRefused(nodes.runStatic(3, ...secret), /[12] has a password, and 3 has none; give/);
+});
+
 test('a member that was left out when its cluster got a password goes on voting, but admits no client', async (t) => {
   const { nodes, ask, configure, secret, password } = await setUp(t);
   const first = await leads(nodes.run(1, ...secret, ...configure(1, '')));

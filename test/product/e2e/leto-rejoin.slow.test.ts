@@ -27,8 +27,8 @@ function untilListed(nodes: LetoNodes, number: number, role: string, id: string)
   return until(async () => `${await fieldOf(nodes, number, role)}`.split(',').includes(id));
 }
 
-async function startVoters(t: TestContext, count: number) {
-  const nodes = await LetoNodes.create(t);
+async function startVoters(t: TestContext, count: number, flags: readonly string[] = []) {
+  const nodes = await LetoNodes.create(t, { flags });
   const processes = [nodes.run(1, '-http', `:${nodes.httpPort(1)}`)];
   await nodes.leader(1);
   for (let number = 2; number <= count; number += 1) processes.push(await nodes.join(number, 1));
@@ -254,13 +254,14 @@ test('a node that was removed and added again while it was down becomes a voter'
 });
 
 test('a node restarted with the wrong password logs "cannot confirm its membership" with the AUTH error', async (t) => {
-  const { nodes, get } = await startVoters(t, 3);
+  const { nodes, get } = await startVoters(t, 3, secretFlags(t));
   await get(3).end('SIGTERM');
   await nodes.command(1, 'leave', 'id3');
   const file = join(nodes.folder, 'password');
   await writeFile(file, 'not that of the others', { mode: 0o600 });
-  const node = nodes.run(3, '-password-file', file, ...secretFlags(t));
-  await node.waitForLog(/cannot confirm its membership.*AUTH/);
+  await nodes.run(3, '-password-file', file).waitForLog(/cannot confirm its membership.*AUTH/);
+  // The password of a node that has left does not close the cluster.
+  for (const number of [1, 2]) assert.equal(await nodes.ask(number, 'exists', 'a'), 0);
 });
 
 test('a node of a statically configured cluster logs "has left the cluster" on restart if it was removed while down', async (t) => {

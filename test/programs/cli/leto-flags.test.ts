@@ -170,6 +170,16 @@ test('non-loopback addresses are allowed once both a client password and a peer 
   assert.match(half[0] ?? '', /^-listen .*: there is no password and no encryption$/);
 });
 
+test('a node without data that joins with -user admits no client until it knows the ACL users', () => {
+  const waits = (flags: string) =>
+    toLetoNodeSettings(plan(`-id a ${flags}`), 'c1').joinsClusterWithUsers;
+  assert.deepEqual(['-join :1 -user member', '-join :1', '-user member'].map(waits), [
+    true,
+    false,
+    false,
+  ]);
+});
+
 test('-trace overrides -debug, which overrides -v', () => {
   const levels = ['-v', '-v -debug', '-trace -v', '-v=false'].map(
     (switches) => plan(`-id id1 ${switches}`).level,
