@@ -95,7 +95,7 @@ test('up and startCluster refuse a data folder that had a password, each in its 
   const { at } = await setUp(t);
   const dataDir = at('data');
   await (await endWithTest(t, startCluster({ dataDir, password: 'sesame' }))).close();
-  await assert.rejects(startCluster({ dataDir }), {
+  await assert.rejects(endWithTest(t, startCluster({ dataDir })), {
     code: 'LETO_BAD_OPTION',
     message: /^clients needed a password .*; give `password`, or `password: false` to admit/,
   });
