@@ -18,7 +18,7 @@ import { readMessages } from './wire.ts';
 /** The interval between keep-alive frames, which let the peer detect a dead connection. */
 const pulseIntervalMs = 1000;
 
-interface LocalIdentity extends Pick<Protection, 'secret'> {
+interface LocalIdentity extends Pick<Protection, 'secret' | 'skipsSeals'> {
   readonly id: NodeId;
   readonly clusterId: string;
   /** Returns the rule set (version of the state machine's limits and costs) that a peer must support. */
@@ -101,7 +101,7 @@ export class TcpInboundConnection {
     if (!isSameDigest(proof, makeProof(secret, 'caller', transcript)))
       throw new Refusal('secretMismatch', 'a node with another secret');
     this.#sendAnswer({ type: 'proof', bytes: makeProof(secret, 'called', transcript) });
-    this.#admit(hello, new FrameSeal(secret, transcript));
+    this.#admit(hello, this.#local.skipsSeals ? null : new FrameSeal(secret, transcript));
   }
 
   #admit(hello: ReceivedHello, seal: FrameSeal | null): void {

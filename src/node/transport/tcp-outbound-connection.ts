@@ -169,10 +169,10 @@ export class TcpOutboundConnection {
 
   #handleProof(proof: Uint8Array): void {
     const { secret } = this.#protection;
-    if (secret === null || this.#transcript === null || this.#seal !== null) {
+    if (secret === null || this.#transcript === null || this.#openedAtMs !== null) {
       this.#giveUp(notRaftPortReason);
     } else if (isSameDigest(proof, makeProof(secret, 'called', this.#transcript))) {
-      this.#seal = new FrameSeal(secret, this.#transcript);
+      if (!this.#protection.skipsSeals) this.#seal = new FrameSeal(secret, this.#transcript);
       this.#open();
     } else {
       this.#giveUp(wrongProofReason);

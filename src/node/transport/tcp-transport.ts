@@ -183,10 +183,10 @@ export class TcpTransport implements Transport {
 
   #accept(socket: Socket): void {
     const { id, clusterId, protection, ruleSetMin } = this.#options;
-    const { secret } = protection;
+    const { secret, skipsSeals = false } = protection;
     new TcpInboundConnection(
       socket,
-      { id, clusterId, secret, ruleSetMin },
+      { id, clusterId, secret, skipsSeals, ruleSetMin },
       {
         onAdmitted: (hello) => this.#admit(socket, hello),
         onTooOld: (peer) => this.#reportTooOld(peer),

@@ -27,6 +27,8 @@ import { handshakeMsMax, paceHandshakes } from './paced-handshakes.ts';
 export interface Protection {
   /** The secret that each peer must prove it knows; null when there is none. */
   readonly secret: string | null;
+  /** True if peers prove the secret only in the handshake, and put no MAC on later frames. Both ends must agree. */
+  readonly skipsSeals?: boolean;
   readonly tls: TlsSettings | null;
   /** The clients' password. Peers learn only whether there is one. */
   readonly password?: string | null;
