@@ -1,9 +1,11 @@
 /** Slips that must not open data whose clients have to log in: forgotten flags, a missing secret, and careless ACL rules. */
 
 import assert from 'node:assert/strict';
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { nodeId } from '../../../src/core/raft/index.ts';
+import { TcpOutboundConnection } from '../../../src/node/transport/tcp-outbound-connection.ts';
 import { startCluster } from '../../../src/programs/library/index.ts';
 import { LetoNodes, LetoProcess, secretFlags, until } from '../../helpers/leto.ts';
 import { Program } from '../../helpers/program.ts';
@@ -193,4 +195,20 @@ test('an ACL change is refused if it locks everybody out of data that is kept, o
     assert.match(await asAdmin(`acl ${change}`), locksOut, change);
   assert.equal(await asAdmin('acl setuser default on'), '+OK');
   assert.equal(await ask('acl deluser admin'), '1');
+});
+
+test('the Raft ports of startCluster refuse a peer that knows the id of the cluster, but not its secret', async (t) => {
+  const dataDir = (await setUp(t)).at('data');
+  const cluster = await endWithTest(t, startCluster({ dataDir, transport: 'tcp' }));
+  assert.equal(await cluster.client().set('a', '1'), 'OK');
+  const { clusterId } = JSON.parse(readFileSync(join(dataDir, 'cluster.json'), 'utf8'));
+  const ends = { clusterId, from: nodeId('n2'), to: nodeId('n1'), advertisedAddresses: null };
+  const hello = { ...ends, isBlank: true, isAwaitingClaim: false, ruleSetMax: 99 };
+  const address = { host: '127.0.0.1', port: Number(cluster.view().nodes[0]?.raftPort) };
+  for (const secret of [null, 'another secret of this test']) {
+    const reason = await new Promise((onClose) => {
+      new TcpOutboundConnection(hello, address, { secret, tls: null }, { onLost() {}, onClose });
+    });
+    assert.match(`${reason}`, secret ? /its secret differs/ : /it requires a secret/);
+  }
 });

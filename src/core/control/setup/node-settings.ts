@@ -77,6 +77,8 @@ export interface NodeSettings {
   readonly hideValues: boolean;
   /** The secret that each peer must prove it knows, with the transport `tcp`. Null for none. */
   readonly secret: string | null;
+  /** @internal True if only the handshake proves the secret, and later frames have no MAC. */
+  readonly skipsSeals?: boolean;
   readonly tls: TlsSettings | null;
   readonly prngSeed: number;
   /** The node's data folder. The node only reports it; its disk thread uses it. */

@@ -37,6 +37,8 @@ export function toNodeSettings(
     advertised: null,
     campaignsFirst: at === 0 && plan.firstLeader,
     secret,
+    // No other user can alter a loopback connection, and a MAC on each frame would make writes a fifth more expensive.
+    skipsSeals: true,
     keepsData: plan.dataDir !== null,
     prngSeed: plan.firstLeader ? randomInt(seedMax) : leaderlessSeed * (at + 1),
     dataDir,
