@@ -195,7 +195,7 @@ test('-h prints a usage text that lists every flag and the defaults', () => {
   assert.equal(lines[0], 'Usage of leto:');
   const names = lines.flatMap((line) => /^ {2}-([\w-]+)/.exec(line)?.[1] ?? []);
   const expected =
-    'advertise backup before-index cluster cluster-id config debug election-timeout follower h heartbeat http id init insecure join listen master-name node notify-keyspace-events p password-file ' +
+    'advertise backup before-index cluster cluster-id config debug election-timeout follower h heartbeat http id init insecure no-password join listen master-name node notify-keyspace-events p password-file ' +
     'raftbind raftdir restore secret-file tls-ca tls-cert tls-key trace user user-password-file v verify';
   assert.equal(names.join(' '), expected);
   for (const initial of [':5379', ':15379', './']) {
