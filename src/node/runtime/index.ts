@@ -22,6 +22,7 @@ export {
   writeFounderState,
 } from './founder.ts';
 export { FrozenState } from './frozen-state.ts';
+export { loginIn, recordLoginIn } from './kept-login.ts';
 export { type Node, startNode } from './node.ts';
 export { realNowMs } from './real-time.ts';
 export { activityText } from './telemetry/log-text.ts';

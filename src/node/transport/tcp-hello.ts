@@ -50,6 +50,8 @@ export interface Hello extends HistoryClaim {
   readonly tokenHash?: string | undefined;
   /** Absent if the sender is a thread, runs 0.7.0, or has not opened its data. */
   readonly store?: StoreClaim | undefined;
+  /** True if the sender is configured with a password for its clients. A node of 0.7.0 does not say. */
+  readonly hasPassword?: boolean;
 }
 
 export interface ReceivedHello extends Hello {
@@ -60,7 +62,7 @@ export interface ReceivedHello extends Hello {
 const magic = 'leto-raft';
 /** The oldest version of the protocol that this node speaks: see docs/reference/formats.md. */
 const version = 9;
-/** The newest version, which adds store ids. */
+/** The newest version, which adds the fields `hasPassword` and `store`. */
 const versionMax = 10;
 /** The first version with this layout of the hello. A node of 0.7.0 gives it as its oldest. */
 const layoutVersion = 6;
@@ -83,6 +85,7 @@ export function encodeHello(hello: Hello, nonce: Buffer | null): Uint8Array<Arra
   writer.varint(versionMax);
   writer.varint(hello.ruleSetMax);
   writer.bytes(hello.tokenHash ?? '');
+  writer.varint(Number(hello.hasPassword ?? false));
   writeStoreClaim(writer, hello.store);
   return writer.take();
 }
@@ -137,8 +140,9 @@ export function decodeHello(frame: Uint8Array): ReceivedHello {
   if (newest < version) throw otherVersion();
   const ruleSetMax = reader.varint();
   const tokenHash = reader.bytes() || undefined;
-  const store = newest >= versionMax ? readStoreClaim(reader) : undefined;
-  return { ...hello, ruleSetMax, tokenHash, store };
+  if (newest < versionMax) return { ...hello, ruleSetMax, tokenHash };
+  const hasPassword = reader.varint() === 1;
+  return { ...hello, ruleSetMax, tokenHash, hasPassword, store: readStoreClaim(reader) };
 }
 
 function otherVersion(): Refusal {

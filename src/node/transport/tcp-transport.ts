@@ -56,6 +56,8 @@ export interface TcpHandlers extends TransportHandlers {
   onMistaken?(hello: Hello): void;
   /** Called when any peer has connected, with the hash of the token with which it logs in to the client port. */
   onPeerToken?(peer: NodeId, tokenHash: string): void;
+  /** Called first when any peer has connected, with whether it has a password for its clients. */
+  onPeerPassword?(peer: NodeId, hasPassword: boolean): void;
   /** Called when an inbound connection that `onPeerConnected` reported has closed. */
   onPeerDisconnected?(peer: NodeId): void;
   /** Called with the sentence "cannot connect to <peer>: <reason>". */
@@ -77,10 +79,12 @@ export class TcpTransport implements Transport {
   readonly #tooOld = new Set<NodeId>();
   readonly #writer = new ByteWriter();
   #port = 0;
+  #hasPassword: boolean;
 
   private constructor(options: TcpTransportOptions, handlers: TcpHandlers) {
     this.#options = options;
     this.#handlers = handlers;
+    this.#hasPassword = Boolean(options.protection.password);
     const socketOptions = {
       noDelay: true,
       keepAlive: true,
@@ -122,9 +126,13 @@ export class TcpTransport implements Transport {
     this.#links.set(peer, link);
   }
 
-  /** Must be called when the certificates in `protection` have changed. */
+  /** Must be called when the certificates or the password in `protection` have changed. */
   renewCertificates(): void {
-    renewCertificates(this.#server, this.#options.protection.tls);
+    const { tls, password } = this.#options.protection;
+    renewCertificates(this.#server, tls);
+    const isFirstPassword = Boolean(password) && !this.#hasPassword;
+    this.#hasPassword = Boolean(password);
+    if (isFirstPassword) for (const link of this.#links.values()) link.redial();
   }
 
   /** True while messages to the peer can be sent. */
@@ -143,8 +151,12 @@ export class TcpTransport implements Transport {
     const { clusterId, id: from, advertisedAddresses, ruleSetMax, tokenHash } = this.#options;
     const claim = () => this.#options.historyClaim(to);
     const { stores } = this.#options;
+    const hasPassword = () => this.#hasPassword;
     return {
       ...{ clusterId, from, to, advertisedAddresses, ruleSetMax, tokenHash },
+      get hasPassword() {
+        return hasPassword();
+      },
       get isBlank() {
         return claim().isBlank;
       },
@@ -179,12 +191,12 @@ export class TcpTransport implements Transport {
 
   #accept(socket: Socket): void {
     const { id, clusterId, protection, ruleSetMin, stores } = this.#options;
-    const { secret } = protection;
+    const { secret, skipsSeals = false } = protection;
     const storeConflict = ({ from, store }: Hello, grantsVote: boolean) =>
       stores && store ? stores.conflictWith(from, store, grantsVote) : null;
     new TcpInboundConnection(
       socket,
-      { id, clusterId, secret, ruleSetMin, storeConflict },
+      { id, clusterId, secret, skipsSeals, ruleSetMin, storeConflict },
       {
         onCalled: (hello) => this.#reportIfMistaken(hello),
         onAdmitted: (hello) => this.#admit(socket, hello),
@@ -212,6 +224,7 @@ export class TcpTransport implements Transport {
   /** Registers a peer's inbound connection, and closes any older connection, which the peer has abandoned. */
   #admit(socket: Socket, hello: ReceivedHello): void {
     const { from, advertisedAddresses, tokenHash } = hello;
+    this.#handlers.onPeerPassword?.(from, hello.hasPassword ?? false);
     this.#pendingHandshakes.release(socket);
     this.#inboundSockets.get(from)?.destroy();
     this.#inboundSockets.set(from, socket);

@@ -153,8 +153,15 @@ test('non-loopback addresses are allowed once both a client password and a peer 
   const [password, secret] = [`-password-file ${file}`, `-secret-file ${file}`];
   const open = /^-listen 10\.0\.0\.7:5379 can be .* give -password-file or -tls-cert, or add/;
   assert.throws(() => plan(`${everywhere} ${secret}`), { message: open });
-  const openRaft = /^-raftbind 10\.0\.0\.7:15379 can be .* give -secret-file or -tls-cert, or add/;
-  assert.throws(() => plan(`${everywhere} ${password}`), { message: openRaft });
+  const openRaft = /^-raftbind 10\.0\.0\.7:15379 can be .* give -secret-file, or add/;
+  assert.throws(() => plan('-id id1 -raftbind 10.0.0.7:15379'), { message: openRaft });
+  for (const flags of [everywhere, '-id id1', '-id id1 -insecure'])
+    assert.throws(() => plan(`${flags} ${password}`), {
+      message: /^clients need a password, but .* -secret-file/,
+    });
+  assert.throws(() => plan(`-id id1 -no-password ${password} ${secret}`), {
+    message: /^-no-password does not go with/,
+  });
   const { protection, warnings } = plan(`${everywhere} ${password} ${secret}`);
   const text = 'a secret of this test';
   assert.deepEqual(protection, {
@@ -166,6 +173,16 @@ test('non-loopback addresses are allowed once both a client password and a peer 
   const half = plan(`${everywhere} ${secret} -insecure`).warnings;
   assert.equal(half.length, 1);
   assert.match(half[0] ?? '', /^-listen .*: there is no password and no encryption$/);
+});
+
+test('a node without data that joins with -user admits no client until it knows the ACL users', () => {
+  const waits = (flags: string) =>
+    toLetoNodeSettings(plan(`-id a ${flags}`), 'c1').joinsClusterWithUsers;
+  assert.deepEqual(['-join :1 -user member', '-join :1', '-user member'].map(waits), [
+    true,
+    false,
+    false,
+  ]);
 });
 
 test('-trace overrides -debug, which overrides -v', () => {
@@ -183,7 +200,7 @@ test('-h prints a usage text that lists every flag and the defaults', () => {
   assert.equal(lines[0], 'Usage of leto:');
   const names = lines.flatMap((line) => /^ {2}-([\w-]+)/.exec(line)?.[1] ?? []);
   const expected =
-    'advertise backup before-index cluster cluster-id config debug election-timeout follower h heartbeat http id init insecure join listen master-name node notify-keyspace-events p password-file ' +
+    'advertise backup before-index cluster cluster-id config debug election-timeout follower h heartbeat http id init insecure no-password join listen master-name node notify-keyspace-events p password-file ' +
     'raftbind raftdir restore secret-file tls-ca tls-cert tls-key trace user user-password-file v verify';
   assert.equal(names.join(' '), expected);
   for (const initial of [':5379', ':15379', './']) {
