@@ -22,6 +22,7 @@ import { isFlushing } from '../platform/index.ts';
 import { dataRemoved, diskFailed, toDataError, toReadError } from './data-errors.ts';
 import { waitOutShortage } from './files/descriptor-shortage.ts';
 import { type DiskChange, FaultyDisk } from './files/faulty-disk.ts';
+import { FolderWatch } from './files/folder-watch.ts';
 import { chunkKey, type Database, metaKey, openDatabase } from './leveldb/database.ts';
 import { encodeMeta, newMeta } from './leveldb/meta-record.ts';
 import { ClockMarkFile, readClockMark, type StoredClockMark } from './log/clock-mark-file.ts';
@@ -61,6 +62,7 @@ export class DiskStore implements LogStore {
   readonly #chunkFiles: ChunkFiles;
   readonly #mark: SyncedMark;
   readonly #clockMark: ClockMarkFile;
+  readonly #segmentsWatch: FolderWatch;
   readonly #writer = new ByteWriter();
   #content: StoreContent;
   #log: SegmentLog;
@@ -75,6 +77,7 @@ export class DiskStore implements LogStore {
     this.#log = log;
     this.#mark = mark;
     this.#clockMark = new ClockMarkFile(location);
+    this.#segmentsWatch = new FolderWatch(join(location, segmentsName), () => this.#checkLog());
     this.#markSynced();
   }
 
@@ -124,6 +127,11 @@ export class DiskStore implements LogStore {
   /** The number of LevelDB batches written since the store was created. */
   get batches(): number {
     return this.#content.meta.batches;
+  }
+
+  /** True if opening the store dropped a last write that a crash had left incomplete. */
+  get wasTorn(): boolean {
+    return this.#log.wasTorn;
   }
 
   /** True after a failed write: what the disk holds is unknown until the store is opened again. */
@@ -210,7 +218,8 @@ export class DiskStore implements LogStore {
     if (snapshot) checkChunks(snapshot, this.#content.slots.stagedChunks);
     return await this.#runWrite(async () => {
       await this.#disk.wait();
-      this.#checkNotCopiedOver();
+      // This check only protects a copy from our write, and a temporary cluster saves the time.
+      if (isFlushing()) this.#mark.checkContent();
       if (persist.clockMark) this.writeClockMark(persist.clockMark);
       if (persist.hardState || persist.runs.length > 0)
         await this.#disk.write(await this.#log.append(persist, this.#disk.onShortage));
@@ -233,8 +242,13 @@ export class DiskStore implements LogStore {
   /** @throws {LetoError} LETO_DISK_FAILED if a file in use, apart from LevelDB's, is no longer in its place */
   checkInPlace(): void {
     const { slot, installedChunks } = this.#content.slots;
-    const filed = filedBytesOf(installedChunks) > 0 ? [this.#chunkFiles.fileOf(slot)] : [];
-    const removed = [...this.#log.files, ...filed].find((file) => file.isRemoved);
+    const filed = this.#chunkFiles.fileOf(slot);
+    if (filedBytesOf(installedChunks) > 0 && filed.isRemoved) throw dataRemoved(filed.path);
+    this.#checkLog();
+  }
+
+  #checkLog(): void {
+    const removed = this.#log.files.find((file) => file.isRemoved);
     if (removed) throw dataRemoved(removed.path);
     this.#mark.checkPlace();
   }
@@ -287,11 +301,6 @@ export class DiskStore implements LogStore {
     this.#clockMark.sync();
     this.#mark.close();
     await this.#database.close();
-  }
-
-  /** The check is cheap compared with a sync. Temporary clusters do not sync, so they rely on `checkInPlace` instead. */
-  #checkNotCopiedOver(): void {
-    if (isFlushing()) this.#mark.checkContent();
   }
 
   /** Updates synced.mark. Must be called after a write is synced and before it is acknowledged. */
@@ -367,10 +376,15 @@ export class DiskStore implements LogStore {
     assert(this.#state === 'ready', 'a write to a store that is not ready', this.#state);
     this.#state = 'writing';
     try {
+      const { batches } = this;
       const result = await write();
-      // A copy may have arrived while we waited for the device. Updating the mark would erase the only sign of it.
-      this.#checkNotCopiedOver();
+      // A write to an open file succeeds even if no later start would find that file.
+      this.#segmentsWatch.checkIfChanged();
+      // A copy over the old files changes no folder. Updating the mark would erase the only sign of it.
+      this.#mark.checkContent();
       this.#markSynced();
+      // LevelDB takes a damaged last batch for a torn one. Batches are rare, so each can afford a durable count.
+      if (this.batches > batches) this.#mark.sync();
       this.#state = 'ready';
       return result;
     } catch (error) {

@@ -8,7 +8,7 @@ import { type Database, metaKey, openDatabase, readAheadBytes } from './leveldb/
 import { logPathsIn, type StoredDatabase } from './leveldb/database-files.ts';
 import { upgradeDatabase } from './leveldb/upgrade.ts';
 import { storeMarkOf } from './log/log-record.ts';
-import { hasGrown } from './log/read-segments.ts';
+import { eraseTrailers, hasGrown } from './log/read-segments.ts';
 import { segmentPath, segmentsName, syncSegments } from './log/segment-file.ts';
 import { SegmentLog } from './log/segment-log.ts';
 import { SyncedMark } from './log/synced-mark.ts';
@@ -103,7 +103,7 @@ async function isUnchanged(
   return !hasGrown(join(location, segmentsName), storeMarkOf(meta.storeId), log);
 }
 
-/** Deletes the chunks of any unfinished snapshot, and builds the store's in-memory state. */
+/** Cleans up after any unfinished write or snapshot, and builds the store's in-memory state. */
 async function takeContent(
   location: string,
   database: Database,
@@ -112,6 +112,7 @@ async function takeContent(
 ): Promise<OpenContent> {
   checkPlace();
   const removals = verified.leftovers.map((key) => ({ type: 'del' as const, key }));
+  eraseTrailers(join(location, segmentsName), verified.log);
   await deleteSpareSnapshot(location, verified);
   if (removals.length > 0) await database.batch(removals, { sync: isFlushing() });
   const { storeId } = verified.meta;

@@ -16,6 +16,7 @@ import { fc } from '../../helpers/fast-check.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
 import { crashImage, dataOptions, markIn } from './fixtures.ts';
 import { MemoryStore } from './memory-store.ts';
+import { sectorBytes } from './power-loss.ts';
 import {
   type Append,
   appendStep,
@@ -26,7 +27,7 @@ import {
   voteStep,
 } from './steps.ts';
 
-/** Some writes, and what a crash during the last one loses: a range of its bytes, or one bit. */
+/** Some writes, and what a crash during the last one loses: a range of its sectors or all from some byte on, or one bit. */
 interface Crash {
   readonly writes: readonly (Append | Vote | 'snapshot')[];
   readonly lostFrom: number;
@@ -129,14 +130,20 @@ async function checkTorn(image: string, before: Segments, states: States, crash:
   if (!changed) return;
   const { name, old, from, to } = changed;
   const bytes = Buffer.from(after.get(name) ?? []);
-  const lostFrom = from + Math.floor(crash.lostFrom * (to - from));
-  const lostTo = Math.max(lostFrom + 1, from + Math.ceil(crash.lostTo * (to - from)));
+  const first = from + Math.floor(crash.lostFrom * (to - from));
+  const last = Math.max(first + 1, from + Math.ceil(crash.lostTo * (to - from)));
+  const lostFrom = last >= to ? first : Math.max(from, first - (first % sectorBytes));
+  const lostTo = Math.ceil(last / sectorBytes) * sectorBytes;
   // A record that is larger than its segment makes the file grow, so there are no old bytes to
   // restore there.
   if (lostFrom < old.length) old.copy(bytes, lostFrom, lostFrom, Math.min(lostTo, to));
   if (lostTo > old.length) bytes.fill(0, Math.max(lostFrom, old.length), Math.min(lostTo, to));
   writeFileSync(join(image, segmentsPath, name), bytes);
-  const isLost = !bytes.equals(after.get(name) ?? bytes);
+  // The write's trailer may be lost without harm. Records are aligned to 8 bytes, and have their length at offset 20.
+  const written = after.get(name) ?? bytes;
+  const start = from - (from % 8);
+  const end = start + written.readUInt32LE(start + 20);
+  const isLost = bytes.compare(written, start, end, start, end) !== 0;
   assert.deepEqual(await loadIn(image), isLost ? states.before : states.after);
 }
 

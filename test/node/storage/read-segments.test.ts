@@ -62,7 +62,7 @@ function writeSegments(t: TestContext, indexes: number[][], start = firstStart()
 /** An offset in each field of a record's header, in its hard state and in its entry. */
 const offsets = [0, 4, 8, 12, 16, 19, 20, 25, 99_999];
 
-test('a wrong bit in the last record drops that record, unless it is known to have been synced', async (t) => {
+test('a wrong bit in a last record without a trailer drops that record, unless it is known to have been synced', async (t) => {
   const { read, flip, placeOf } = writeSegments(t, [[1, 2]]);
   for (const offset of offsets) {
     flip(2, offset);

@@ -16,6 +16,7 @@ import {
   crashImage,
   dataOptions,
   entries,
+  fileListing,
   hardState,
   logWrite,
   markIn,
@@ -43,19 +44,19 @@ async function writeLog(t: TestContext, pad: number): Promise<Written> {
   await data.store.persist(logWrite(hardState(1, 'n2'), entries(1, 4, 1, 'x'.repeat(pad))));
   await data.store.persist(logWrite(null, entries(5, 4, 1, 'y'.repeat(pad))));
   const stateBeforeLastWrite = await data.store.load();
-  const from = usedBytes(closed);
   const interrupt = beforeWrite(closed);
   await data.store.persist(logWrite(hardState(2), entries(8, 4, 2, 'z'.repeat(pad))));
   const state = await data.store.load();
   const killed = interrupt(crashImage(closed, join(parent, 'killed')));
   await data.close();
-  return { killed, closed, state, stateBeforeLastWrite, last: { from, to: usedBytes(closed) } };
+  return { killed, closed, state, stateBeforeLastWrite, last: lastRecordIn(closed) };
 }
 
-/** Returns the offset at which the unused, zero-filled end of the first segment file begins. */
-function usedBytes(folder: string): number {
+/** All records begin with the same four bytes, and have their length at offset 20. */
+function lastRecordIn(folder: string): Written['last'] {
   const segment = readFileSync(segmentIn(folder, 1));
-  return segment.findLastIndex((byte) => byte !== 0) + 1;
+  const from = segment.lastIndexOf(segment.subarray(0, 4));
+  return { from, to: from + segment.readUInt32LE(from + 20) };
 }
 
 async function load(folder: string): Promise<DurableState> {
@@ -72,7 +73,9 @@ async function loadChanged(folder: string, change: (segment: Buffer) => void) {
   const segment = readFileSync(segmentIn(copy, 1));
   change(segment);
   writeFileSync(segmentIn(copy, 1), segment);
+  const files = fileListing(copy);
   const result = await load(copy).catch((error: LetoError) => error);
+  if (result instanceof Error) assert.deepEqual(fileListing(copy), files);
   rmSync(copy, { recursive: true });
   return result;
 }
@@ -101,8 +104,10 @@ test('a log record torn by a kill is dropped, wherever it was cut', async (t) =>
 
 test('a torn write is dropped even when a later part of it reached the disk', async (t) => {
   const { killed, stateBeforeLastWrite, last } = await writeLog(t, 3000);
-  for (const from of [last.from, last.from + 24, last.from + 512, last.to - 100]) {
-    const state = await loadChanged(killed, (segment) => segment.fill(0, from, from + 90));
+  for (const at of [last.from, last.from + 512, last.to - 600]) {
+    const sector = at - (at % 512);
+    const from = Math.max(sector, last.from);
+    const state = await loadChanged(killed, (segment) => segment.fill(0, from, sector + 512));
     assert.deepEqual(state, stateBeforeLastWrite, `lost from ${from} on`);
   }
 });
@@ -110,7 +115,7 @@ test('a torn write is dropped even when a later part of it reached the disk', as
 test('a torn record does not reappear after new entries are appended', async (t) => {
   const { killed, stateBeforeLastWrite, last } = await writeLog(t, 3000);
   const segment = readFileSync(segmentIn(killed, 1));
-  writeFileSync(segmentIn(killed, 1), segment.fill(0, last.to - 8, last.to));
+  writeFileSync(segmentIn(killed, 1), segment.fill(0, last.to - 8));
   const data = await DataFolder.open(dataOptions(killed));
   assert.deepEqual(await data.store.load(), stateBeforeLastWrite);
   await data.store.persist(logWrite(hardState(3), entries(9, 1, 3)));
@@ -122,20 +127,20 @@ test('a torn record does not reappear after new entries are appended', async (t)
   }
 });
 
-test('a flipped bit in a log record is reported as damage, unless it could be a final write torn by a kill', async (t) => {
-  const { killed, closed, state, stateBeforeLastWrite, last } = await writeLog(t, 5);
+test('a flipped bit in a log record is reported as damage, which changes no file', async (t) => {
+  const { killed, closed, state, last } = await writeLog(t, 5);
   for (let at = 0; at < last.to; at += 7) {
     const flip = (segment: Buffer) => {
       segment[at] = (segment[at] ?? 0) ^ (1 << (at % 8));
     };
     const afterKill = await loadChanged(killed, flip);
     const afterClose = at % 3 === 0 ? await loadChanged(closed, flip) : null;
-    if (at >= last.from) assert.deepEqual(afterKill, stateBeforeLastWrite, `byte ${at}`);
-    else if (!(afterKill instanceof Error)) {
+    if (at < last.from && !(afterKill instanceof Error)) {
       // The flip was harmless: it hit the padding that aligns records to eight bytes, which nothing reads.
       assert.deepEqual(afterKill, state, `byte ${at}`);
       continue;
     }
+    assert.equal((afterKill as LetoError).code, 'LETO_DATA_DAMAGED', `byte ${at}`);
     if (afterClose) assert.ok(afterClose instanceof Error, `byte ${at} after a clean end`);
   }
 });

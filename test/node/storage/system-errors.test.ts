@@ -282,7 +282,7 @@ test('a read that the system answers only in part is continued, up to the end of
   );
   const bytes = Buffer.alloc(7, '.');
   endWithTest(t, new BlockingFile(path, 'r')).read(bytes, 2);
-  assert.equal(String(bytes), 'cdefg..');
+  assert.equal(String(bytes), 'cdefg\0\0');
 });
 
 test('a write gives up after a minute without a free file descriptor', async (t) => {

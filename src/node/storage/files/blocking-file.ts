@@ -42,11 +42,14 @@ export class BlockingFile {
     syncFile(this.open());
   }
 
-  /** Fills `bytes` from `position`. If the file ends early, the rest of `bytes` is left unchanged. */
+  /** Fills `bytes` from `position`. If the file ends early, the rest of `bytes` is zeros. */
   read(bytes: Uint8Array, position: number): void {
     for (let at = 0; at < bytes.length;) {
       const count = readSync(this.open(), bytes, at, bytes.length - at, position + at);
-      if (count === 0) return;
+      if (count === 0) {
+        bytes.fill(0, at);
+        return;
+      }
       at += count;
     }
   }

@@ -15,6 +15,7 @@ import type { HardState, LogIndex } from '../../../core/raft/index.ts';
 import { ByteReader, ByteWriter } from '../../codec/index.ts';
 import type { EncodedRun } from './encoded-run.ts';
 import { readHardState, writeHardState } from './hard-state.ts';
+import { positionsOf, trailerBytesMax } from './record-trailer.ts';
 
 /**
  * A log record is a header, the hard state, a table of its runs (groups of encoded entries), and then the runs. All
@@ -68,6 +69,8 @@ export interface LogRecord {
 export interface EncodedRecord extends LogRecord {
   /** May point into the encoder's reused buffer, so it is valid only until the next `encode`. */
   readonly bytes: Uint8Array;
+  /** Begins with `bytes`, and has room for a trailer after them. */
+  readonly buffer: Buffer;
 }
 
 /** Returns the magic number that starts every record of a store. A value may contain it too, as in a copy of a file. */
@@ -105,8 +108,9 @@ export class RecordEncoder {
     const checksumsAt = runs.map((run) => headerBytes + writePlace(writer, run));
     const headLength = headerBytes + writer.length;
     const length = runs.reduce((sum, run) => sum + run.bytes.length, headLength);
-    const bytes =
-      length > keptBytesMax ? Buffer.allocUnsafeSlow(length) : this.#kept.subarray(0, length);
+    const room = length + trailerBytesMax(length);
+    const buffer = room > keptBytesMax ? Buffer.allocUnsafeSlow(room) : this.#kept;
+    const bytes = buffer.subarray(0, length);
     let end = headerBytes + bytes.write(writer.takeString(), headerBytes, 'latin1');
     const places = runs.map(({ firstIndex, lastIndex, bytes: run }, at) => {
       const offset = end;
@@ -121,6 +125,7 @@ export class RecordEncoder {
       length,
       end: this.#writeHeader(bytes, headLength, previous),
       bytes,
+      buffer,
     };
   }
 
@@ -177,7 +182,7 @@ export function readRecord(
 }
 
 /** Verifies only the head of the record at `at`. Returns null unless it is that of the successor of `previous`. */
-export function readHead(
+function readHead(
   segment: Buffer,
   at: number,
   mark: number,
@@ -192,6 +197,31 @@ export function readHead(
   const checksum = crc32c(segment, at + checkedFrom, at + headLength, previous.checksum);
   if (segment.readUInt32LE(at + checksumAt) !== checksum) return null;
   return { headLength, length, end: { number, checksum } };
+}
+
+/**
+ * True if the log goes on after the broken record at `at`: a later head continues its checksum. The damage may be in
+ * the record's head, so this tries both the checksum that the head states and the one that it should have.
+ */
+export function hasSuccessor(
+  segment: Buffer,
+  at: number,
+  mark: number,
+  previous: ChainEnd,
+): boolean {
+  const number = previous.number + 1;
+  if (at + headerBytes > segment.length) return false;
+  const isBegun =
+    segment.readUInt32LE(at) === mark || segment.readUInt32LE(at + checkedFrom) === number >>> 0;
+  if (!isBegun) return false;
+  const headEnd = Math.min(at + segment.readUInt32LE(at + headBytesAt), segment.length);
+  const ends = [
+    { number, checksum: segment.readUInt32LE(at + checksumAt) },
+    { number, checksum: crc32c(segment, at + checkedFrom, headEnd, previous.checksum) },
+  ];
+  return positionsOf(segment, mark, at + headerBytes).some((next) =>
+    ends.some((end) => readHead(segment, next, mark, end)),
+  );
 }
 
 /** Returns the record number from the header at `at` without verifying the record. Null if there is no header. */

@@ -11,13 +11,14 @@ import { exists } from '../files/exists.ts';
 import {
   alignRecord,
   type ChainEnd,
+  hasSuccessor,
   type LogRecord,
-  readHead,
   readRecord,
   readRecordNumber,
   sealBytes,
 } from './log-record.ts';
 import type { LogStart } from './log-start.ts';
+import { eraseTrailer, findTrailers, positionsOf, sectorsWritten } from './record-trailer.ts';
 import { RunList } from './run-list.ts';
 import {
   listSegments,
@@ -35,6 +36,14 @@ export interface LogSegment extends SegmentSize {
   readonly previous: ChainEnd;
 }
 
+/** What the last segment holds after the end of the log. */
+interface Remains {
+  /** True if there is part of a write that a crash interrupted. */
+  readonly isTorn: boolean;
+  /** The offsets of what may be the trailers of such writes. */
+  readonly trailers: readonly number[];
+}
+
 export interface StoredLog {
   readonly hardState: HardState;
   readonly runs: RunList;
@@ -42,6 +51,7 @@ export interface StoredLog {
   readonly segments: readonly LogSegment[];
   /** The offset in the last segment file at which the next log record goes. */
   readonly position: number;
+  readonly remains: Remains;
   readonly discardedUpTo: number;
   /** Segment files that hold none of the log: `unused` ones come after its end, `obsolete` ones before its start. */
   readonly unused: readonly SegmentSize[];
@@ -51,7 +61,7 @@ export interface StoredLog {
 /**
  * Reads the records from `start` on. A torn last write is dropped, because it was never acknowledged. A complete but
  * unacknowledged write is kept.
- * @throws {LetoError} LETO_DATA_DAMAGED if a damaged record is followed by later ones, a segment is missing or
+ * @throws {LetoError} LETO_DATA_DAMAGED if a record is damaged rather than torn, a segment is missing or
  * truncated, or the log holds less than was `synced`
  */
 export async function readSegments(
@@ -72,7 +82,7 @@ export async function readSegments(
     const isFullSize = number >= synced.firstFullSize && number <= synced.lastSegment;
     if (segment.bytes < (isFullSize ? segmentBytesOf(number) : segmentBytesMin))
       throw cutShort(segment);
-    await reader.take(segment, synced);
+    reader.take(segment, await readSegment(folder, number, segment.bytes), synced);
   }
   const unused = segments.filter(({ number }) => number > reader.lastSegment);
   for (const { number } of unused) await reader.checkUnused(number);
@@ -96,12 +106,24 @@ export function hasGrown(folder: string, mark: number, log: StoredLog): boolean 
   return readRecordNumber(header, 0, mark) === log.end.number + 1;
 }
 
+/**
+ * Erases the trailers of torn writes. The next write goes to the same place, and if it were torn too, an old trailer
+ * could take the sectors of both for one complete record.
+ */
+export function eraseTrailers(folder: string, { segments, remains }: StoredLog): void {
+  if (remains.trailers.length === 0) return;
+  const { number } = assertPresent(segments.at(-1), 'a log has no segment');
+  using file = new SegmentFile(folder, number, 'r+');
+  for (const position of remains.trailers) eraseTrailer(file, position);
+  file.sync();
+}
+
 function cutShort({ number, bytes }: SegmentSize): LetoError {
   return damaged(`${segmentName(number)} is cut short, to ${bytes} bytes`);
 }
 
 /** Reads log records from the segment files in order, checking that each continues the previous one. */
-class LogReader {
+export class LogReader {
   readonly #folder: string;
   readonly #mark: number;
   readonly #discardedUpTo: number;
@@ -110,6 +132,7 @@ class LogReader {
   #hardState: HardState;
   #end: ChainEnd;
   #position = 0;
+  #remains: Remains = { isTorn: false, trailers: [] };
   #hasMore = true;
 
   constructor(folder: string, mark: number, { previous, hardState, discardedUpTo }: LogStart) {
@@ -136,11 +159,11 @@ class LogReader {
       end: this.#end,
       segments: this.#segments,
       position: this.#position,
+      remains: this.#remains,
     };
   }
 
-  async take({ number, bytes }: SegmentSize, synced: Synced): Promise<void> {
-    const segment = await readSegment(this.#folder, number, bytes);
+  take({ number, bytes }: SegmentSize, segment: Buffer, synced: Synced): void {
     this.#segments.push({ number, bytes, previous: this.#end });
     this.#position = 0;
     for (let count = 0; ; count += 1) {
@@ -155,13 +178,26 @@ class LogReader {
     }
     this.#hasMore = false;
     this.#checkEnd(segment, synced);
+    this.#remains = this.#readRemains(segment);
+  }
+
+  /** Looks at what follows the last intact record. Throws if that is a record that was written completely. */
+  #readRemains(segment: Buffer): Remains {
+    const number = this.#end.number + 1;
+    const trailers = findTrailers(segment, this.#position, this.#mark);
+    const written = sectorsWritten(segment, this.#position, trailers, this.#end.checksum);
+    if (written === 'all') {
+      const name = segmentName(this.lastSegment);
+      throw damaged(`record ${number} in ${name} was written completely, but has changed since`);
+    }
+    const isBegun = readRecordNumber(segment, this.#position, this.#mark) === number;
+    return { isTorn: isBegun || written === 'some', trailers };
   }
 
   /** Throws if a record follows the one that ends the chain. Each write is synced before the next, so that is damage. */
   #checkEnd(segment: Buffer, { records, lastSegment }: Synced): void {
-    const torn = readHead(segment, this.#position, this.#mark, this.#end);
-    if (torn && readHead(segment, alignRecord(this.#position + torn.length), this.#mark, torn.end))
-      throw this.#damagedBefore(torn.end.number + 1);
+    if (hasSuccessor(segment, this.#position, this.#mark, this.#end))
+      throw this.#damagedBefore(this.#end.number + 2);
     // The rest of a reused segment holds old values, which can imitate anything but our chain of checksums. So do not
     // search it if synced.mark confirms the end. A kill can leave the mark one record behind.
     const unmarked = this.#end.number - records;
@@ -207,13 +243,7 @@ function findLaterRecord(
   mark: number,
   number: number,
 ): number | null {
-  const markBytes = Buffer.alloc(4);
-  markBytes.writeUInt32LE(mark);
-  for (
-    let at = segment.indexOf(markBytes, from + 1);
-    at >= 0;
-    at = segment.indexOf(markBytes, at + 1)
-  ) {
+  for (const at of positionsOf(segment, mark, from + 1)) {
     const found = at === alignRecord(at) ? readRecordNumber(segment, at, mark) : null;
     if (found !== null && found > number && found <= number + (at - from) / sealBytes) return found;
   }

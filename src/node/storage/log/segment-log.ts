@@ -11,6 +11,7 @@
 
 import { assert, assertPresent } from '../../../core/base/index.ts';
 import type { HardState, SnapshotInstall } from '../../../core/raft/index.ts';
+import { isFlushing } from '../../platform/index.ts';
 import type { PlaceCheck } from '../files/blocking-file.ts';
 import { waitOutShortage } from '../files/descriptor-shortage.ts';
 import type { AppendChange } from '../files/faulty-disk.ts';
@@ -25,6 +26,7 @@ import {
 } from './log-record.ts';
 import type { LogStart } from './log-start.ts';
 import type { LogSegment, StoredLog } from './read-segments.ts';
+import { TrailerEncoder, trailerBytesMax } from './record-trailer.ts';
 import type { RunList } from './run-list.ts';
 import { SegmentFile, segmentBytesOf } from './segment-file.ts';
 import { SegmentSupply } from './segment-supply.ts';
@@ -38,9 +40,12 @@ export class SegmentLog {
   readonly runs: RunList;
   /** The log's segment files with this number or higher all have their full preallocated size. */
   readonly firstFullSize: number;
+  /** True if the log ended with a torn write when it was read. */
+  readonly wasTorn: boolean;
   readonly #folder: string;
   readonly #checkPlace: PlaceCheck;
   readonly #encoder: RecordEncoder;
+  readonly #trailers: TrailerEncoder;
   readonly #supply: SegmentSupply;
   #segments: OpenSegment[];
   #hardState: HardState;
@@ -52,9 +57,11 @@ export class SegmentLog {
     this.runs = log.runs;
     const short = log.segments.findLast(({ number, bytes }) => bytes < segmentBytesOf(number));
     this.firstFullSize = (short?.number ?? 0) + 1;
+    this.wasTorn = log.remains.isTorn;
     this.#folder = folder;
     this.#checkPlace = checkPlace;
     this.#encoder = new RecordEncoder(mark);
+    this.#trailers = new TrailerEncoder(mark);
     this.#segments = log.segments.map((segment) => this.#open(segment));
     this.#hardState = log.hardState;
     this.#discardedUpTo = log.discardedUpTo;
@@ -84,7 +91,11 @@ export class SegmentLog {
   async append(write: LogWrite, onShortage: () => void = () => {}): Promise<AppendChange[]> {
     const record = this.#encoder.encode(this.#end, write);
     const seals = this.#hasRoomFor(record) ? [] : [await this.#beginSegment(onShortage)];
-    const change = this.#change(record.bytes);
+    // Data that is not flushed is never opened after a power loss, and after a kill synced.mark is exact.
+    const bytes = isFlushing()
+      ? await waitOutShortage(async () => this.#withTrailer(record), onShortage)
+      : record.bytes;
+    const change = this.#change(bytes);
     this.#take(record);
     return [...seals, change];
   }
@@ -149,7 +160,15 @@ export class SegmentLog {
 
   /** True if the record fits the current segment file. An empty one accepts any size, and grows if necessary. */
   #hasRoomFor({ length }: EncodedRecord): boolean {
-    return this.#position === 0 || fitsSegment(this.#position, length, this.#current.bytes);
+    const room = length + trailerBytesMax(length);
+    return this.#position === 0 || fitsSegment(this.#position, room, this.#current.bytes);
+  }
+
+  #withTrailer({ buffer, length }: EncodedRecord): Uint8Array {
+    const span = { from: this.#position, to: alignRecord(this.#position + length) };
+    buffer.fill(0, length, span.to - span.from);
+    const end = this.#trailers.add(buffer, this.#current.file, span, this.#end.checksum);
+    return buffer.subarray(0, end);
   }
 
   /** Rolls over to the next segment file. Returns the pending write of the previous segment's end marker. */

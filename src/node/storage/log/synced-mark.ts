@@ -3,9 +3,9 @@
  * last records would look like one that simply ended there in a crash.
  *
  * The mark is written after each sync and before the write is acknowledged, but is itself synced only once a
- * second. It is therefore exact after a process crash, may lag after a power loss, and is never ahead. Its counts
- * never decrease, so it remains a valid lower bound after a release that ignores it has used the data. It holds no node
- * state, so a missing or damaged mark is ignored.
+ * second, and after each batch. It is therefore exact after a process crash, may lack records after a power loss, and
+ * is never ahead. Its counts never decrease, so it remains a valid lower bound after a release that ignores it has used
+ * the data. It holds no node state, so a missing or damaged mark is ignored.
  *
  * The mark also shows whether a store's folder is still the one that it opened. The file is always open, so no other
  * file can get its inode number, and its content changes with every write, so an older copy differs from it.
@@ -103,7 +103,7 @@ export class SyncedMark {
   checkContent(): void {
     if (!this.#isWritten) return;
     try {
-      this.#file.read(this.#found.fill(0), 0);
+      this.#file.read(this.#found, 0);
     } catch {
       // A read error says nothing about whose file it is.
       return;
@@ -126,15 +126,16 @@ export class SyncedMark {
       this.#isWritten = false;
       return;
     }
-    this.#timer ??= setTimeout(() => this.#sync(), syncDelayMs).unref();
+    this.#timer ??= setTimeout(() => this.sync(), syncDelayMs).unref();
   }
 
   close(): void {
-    this.#sync();
+    this.sync();
     this.#file.close();
   }
 
-  #sync(): void {
+  /** Syncs the latest counts now, instead of within a second. */
+  sync(): void {
     if (!this.#timer) return;
     clearTimeout(this.#timer);
     this.#timer = null;

@@ -46,6 +46,8 @@ export class DiskClient {
   #failure: LetoError | null = null;
   /** The mark that `load` has found. */
   clockMark: StoredClockMark | null = null;
+  /** True if `load` has found that a crash left the last write incomplete. */
+  wasTorn = false;
   /** Called when the disk thread has to wait for a free file descriptor. */
   onShortage: () => void = () => {};
 
@@ -116,6 +118,7 @@ export class DiskClient {
       const onReply = (reply: DiskReply) => {
         if (reply.type !== 'loaded') return;
         this.clockMark ??= reply.clockMark;
+        this.wasTorn = reply.wasTorn;
         resolve(reply.part);
       };
       this.#awaitReply({ onReply, onFailed: reject });

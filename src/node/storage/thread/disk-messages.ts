@@ -70,7 +70,12 @@ export interface ChunkId {
 export type DiskReply =
   /** The process is out of file descriptors. The disk thread keeps retrying, and sends the real reply later. */
   | { readonly type: 'delayed' }
-  | { readonly type: 'loaded'; readonly part: LogPart; readonly clockMark: StoredClockMark | null }
+  | {
+      readonly type: 'loaded';
+      readonly part: LogPart;
+      readonly clockMark: StoredClockMark | null;
+      readonly wasTorn: boolean;
+    }
   | { readonly type: 'persisted'; readonly snapshotDrop: SnapshotDrop | null }
   | {
       readonly type: 'chunk';

@@ -158,7 +158,8 @@ export class DiskServer {
         this.#serve((store) => {
           const part = store.readLog(request.from);
           const clockMark = request.from === beforeLog ? store.readClockMark() : null;
-          reply(port, { type: 'loaded', part, clockMark }, [part.runs.buffer]);
+          const { wasTorn } = store;
+          reply(port, { type: 'loaded', part, clockMark, wasTorn }, [part.runs.buffer]);
         });
         break;
       case 'persist':
