@@ -274,6 +274,8 @@ export class Node {
       this.#driver.push({ type: 'nodeAddress', node: id, address: formatAddress(advertised.raft) });
     this.#post({ type: 'running', ...this.#ports });
     this.#telemetry.start();
+    if (this.#disk.wasTorn)
+      this.#telemetry.warn('dropped its last write, which a crash had left incomplete');
     this.#accessReports.passwordRead();
   }
 
