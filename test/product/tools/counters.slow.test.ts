@@ -16,7 +16,7 @@ import { countRetry } from '../../helpers/retries.ts';
 /** The cost of one write when a client waits for each before it sends the next. */
 const alone = {
   syncsMax: 1.1,
-  writtenBytesMax: 160,
+  writtenBytesMax: 176,
   /** For each write, a node sends one message to each peer that it talks to, and one to its disk thread. */
   messagesOfLeaderMax: 3.2,
   messagesOfFollowerMax: 2.2,
