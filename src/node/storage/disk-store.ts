@@ -24,6 +24,7 @@ import { waitOutShortage } from './files/descriptor-shortage.ts';
 import { type DiskChange, FaultyDisk } from './files/faulty-disk.ts';
 import { FolderWatch } from './files/folder-watch.ts';
 import { chunkKey, type Database, metaKey, openDatabase } from './leveldb/database.ts';
+import { linkLog } from './leveldb/log-link.ts';
 import { encodeMeta, newMeta } from './leveldb/meta-record.ts';
 import { ClockMarkFile, readClockMark, type StoredClockMark } from './log/clock-mark-file.ts';
 import {
@@ -79,6 +80,7 @@ export class DiskStore implements LogStore {
     this.#clockMark = new ClockMarkFile(location);
     this.#segmentsWatch = new FolderWatch(join(location, segmentsName), () => this.#checkLog());
     this.#markSynced();
+    linkLog(location);
   }
 
   /** Creates the files of a new store in an empty folder. Call `initialize` next, to write its first snapshot. */
@@ -308,6 +310,13 @@ export class DiskStore implements LogStore {
     if (!this.#disk.hasUnsynced) this.#mark.write(this.#synced);
   }
 
+  #secureBatch(): void {
+    // LevelDB takes a damaged last batch for a torn one. Batches are rare, so each can afford a durable count.
+    this.#mark.sync();
+    // A batch may have made LevelDB begin a new log.
+    linkLog(this.#location);
+  }
+
   get #synced(): Synced {
     const { records, firstFullSize, lastSegment } = this.#log;
     return { records, batches: this.batches, firstFullSize, lastSegment };
@@ -383,8 +392,7 @@ export class DiskStore implements LogStore {
       // A copy over the old files changes no folder. Updating the mark would erase the only sign of it.
       this.#mark.checkContent();
       this.#markSynced();
-      // LevelDB takes a damaged last batch for a torn one. Batches are rare, so each can afford a durable count.
-      if (this.batches > batches) this.#mark.sync();
+      if (this.batches > batches) this.#secureBatch();
       this.#state = 'ready';
       return result;
     } catch (error) {

@@ -6,6 +6,7 @@ import { deleteFile, isDiskFull, isFlushing } from '../platform/index.ts';
 import { syncPath } from './files/blocking-file.ts';
 import { type Database, metaKey, openDatabase, readAheadBytes } from './leveldb/database.ts';
 import { logPathsIn, type StoredDatabase } from './leveldb/database-files.ts';
+import { restoreLogs } from './leveldb/log-link.ts';
 import { upgradeDatabase } from './leveldb/upgrade.ts';
 import { storeMarkOf } from './log/log-record.ts';
 import { eraseTrailers, hasGrown } from './log/read-segments.ts';
@@ -74,6 +75,7 @@ export async function reopenContent(
 
 /** Opens a verified database. If LevelDB rejects a MANIFEST torn by a power loss, truncates it and retries. */
 async function openSoundDatabase(location: string, stored: StoredDatabase): Promise<Database> {
+  restoreLogs(location, stored.logs);
   try {
     return await openDatabase(location, { createIfMissing: false });
   } catch (error) {

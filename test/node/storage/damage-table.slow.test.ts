@@ -189,6 +189,12 @@ async function checkOutcome(folder: string, name: string, confirmed: Content): P
 
 const neededNames = /CURRENT|MANIFEST|\.log|\.ldb|[12]\.segment/;
 
+function losesNeededBytes(name: string, what: string): boolean {
+  // A write-ahead log is put back from its link.
+  if (what === 'removed' && name.endsWith('.log')) return false;
+  return !what.startsWith('zeroed') && neededNames.test(name);
+}
+
 for (const end of ends) {
   test(`after ${end.how}, damage to any file is either reported with the file name or loses no data`, async (t) => {
     const parent = temporaryFolder(t);
@@ -205,8 +211,7 @@ for (const end of ends) {
         const isRefused = await checkOutcome(folder, name, confirmed).catch((cause: Error) => {
           throw new Error(`${name}, ${what}: ${cause.message}`, { cause });
         });
-        const isShorter = !what.startsWith('zeroed') && neededNames.test(name);
-        if (isShorter && end.hasMark) assert.ok(isRefused, `${name}, ${what}`);
+        if (losesNeededBytes(name, what) && end.hasMark) assert.ok(isRefused, `${name}, ${what}`);
         counts[isRefused ? 'refused' : 'whole'] += 1;
         const changed = isRefused ? name : '';
         rmSync(join(folder, changed), { recursive: true, force: true });

@@ -23,7 +23,7 @@ const shortage = new Error('IO error: /data/000005.log: Too many open files');
 /**
  * Returns a fake database whose first writes fail with `errors`, and which records the calls to it.
  */
-function failingDatabase(errors: Error[]) {
+function failingDatabase(t: TestContext, errors: Error[]) {
   const calls: string[] = [];
   const call = (name: string) => async () => {
     calls.push(name);
@@ -31,11 +31,11 @@ function failingDatabase(errors: Error[]) {
     if (error) throw error;
   };
   const database = { batch: call('batch'), close: call('close'), open: call('open') };
-  return { calls, database: database as unknown as Database };
+  return { calls, database: { ...database, location: temporaryFolder(t) } as unknown as Database };
 }
 
-test('a write that fails for lack of file descriptors is retried after reopening the database', async () => {
-  const { calls, database } = failingDatabase([shortage, shortage]);
+test('a write that fails for lack of file descriptors is retried after reopening the database', async (t) => {
+  const { calls, database } = failingDatabase(t, [shortage, shortage]);
   let waits = 0;
   await writeSyncedBatch(database, [], () => {
     waits += 1;
@@ -44,8 +44,8 @@ test('a write that fails for lack of file descriptors is retried after reopening
   assert.equal(waits, 1);
 });
 
-test('a write that fails with an I/O error is not retried', async () => {
-  const { calls, database } = failingDatabase([new Error('Input/output error')]);
+test('a write that fails with an I/O error is not retried', async (t) => {
+  const { calls, database } = failingDatabase(t, [new Error('Input/output error')]);
   await assert.rejects(
     writeSyncedBatch(database, [], () => {}),
     /Input/,

@@ -1,11 +1,10 @@
 /** Deletes, moves and replaces the data of a running node, which POSIX systems allow. */
 
 import assert from 'node:assert/strict';
-import { cpSync, renameSync, rmSync } from 'node:fs';
+import { cpSync, globSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { DataFolder } from '../../../src/node/storage/data-folder.ts';
-import { logPathsIn } from '../../../src/node/storage/leveldb/database-files.ts';
 import { databaseBytesMax } from '../../../src/node/storage/snapshots/snapshot-slots.ts';
 import { startCluster } from '../../../src/programs/library/index.ts';
 import { waitTimeoutMs, withClient, write } from '../../engines/cluster/fault-cluster.ts';
@@ -47,8 +46,10 @@ const removals: Removals = {
   'a replaced segment': (folder) => replace(segmentIn(folder, 1)),
   'a deleted node.json': (folder) => rmSync(join(folder, 'node.json')),
   'a deleted snapshot': (folder) => rmSync(join(folder, 'raft-log', 'snapshot-1.chunks')),
-  'a deleted LevelDB write-ahead log': (folder) =>
-    rmSync(logPathsIn(join(folder, 'raft-log'))[0] ?? ''),
+  'a LevelDB write-ahead log that was deleted with its link': (folder) => {
+    for (const path of globSync('raft-log/*.{log,kept}', { cwd: folder }))
+      rmSync(join(folder, path));
+  },
 };
 
 for (const [what, remove] of Object.entries(removals)) {

@@ -3,10 +3,12 @@
  * errors pass through, and disk-store.ts handles both kinds alike.
  */
 
+import { readdirSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type DiskFault, diskErrorTexts } from '../../../core/control/index.ts';
 import { isFlushing } from '../../platform/index.ts';
 import type { BatchOperation, Database } from '../leveldb/database.ts';
+import { logsFrom, restoreLogs } from '../leveldb/log-link.ts';
 import type { BlockingFile, PlaceCheck } from './blocking-file.ts';
 import { waitOutShortage } from './descriptor-shortage.ts';
 
@@ -172,6 +174,7 @@ export async function writeSyncedBatch(
     checkPlace?.();
     if (hasFailed) {
       await database.close();
+      restoreLogs(database.location, logsFrom(0, readdirSync(database.location)).slice(-1));
       await database.open();
     }
     hasFailed = true;

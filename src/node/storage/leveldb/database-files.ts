@@ -17,6 +17,7 @@ import { listSegmentNames, segmentsName } from '../log/segment-file.ts';
 import { markName, nothingSynced, readSynced } from '../log/synced-mark.ts';
 import { chunkFileNames } from '../snapshots/chunk-files.ts';
 import { type DatabaseRecord, metaKey, type RecordVisitor } from './database.ts';
+import { logNameOf, logsFrom } from './log-link.ts';
 import { type Manifest, readManifest } from './manifest-file.ts';
 import { checkMetaVersion } from './meta-record.ts';
 import { readTable } from './table-file.ts';
@@ -28,6 +29,8 @@ export interface StoredDatabase {
   readonly records: readonly DatabaseRecord[];
   /** The names of the write-ahead log files, for error messages. */
   readonly logNames: string;
+  /** The same names, for `restoreLogs`. */
+  readonly logs: readonly string[];
   readonly manifestPath: string;
   readonly manifest: Manifest;
 }
@@ -52,12 +55,12 @@ export async function readDatabase(location: string): Promise<StoredDatabase> {
     await readAs(join(location, name), (table) => readTable(table, bytes, latest.take));
   }
   const logs = logsFrom(manifest.logNumber, names);
-  checkPresent(location, logs, fileName(manifest.logNumber, '.log'), manifestName);
+  checkPresent(location, logs.map(logNameOf), fileName(manifest.logNumber, '.log'), manifestName);
   const scan = new WriteAheadLogScan((write) => visitWrite(write, latest.take));
   // Only data without a sound synced.mark, which counts the batches, needs a search for those after a damaged one.
   const searches = (await readSynced(location)) === nothingSynced;
   for (const name of logs) await readAs(join(location, name), (log) => scan.take(log, searches));
-  return { records: latest.sorted(), logNames: logs.join(' or '), manifestPath, manifest };
+  return { records: latest.sorted(), logNames: logs.join(' or '), logs, manifestPath, manifest };
 }
 
 /** Lists the write-ahead logs. An open database always has one. */
@@ -65,7 +68,7 @@ export function logPathsIn(location: string): string[] {
   return logsFrom(0, readdirSync(location)).map((name) => join(location, name));
 }
 
-/** True if LevelDB's write-ahead log was deleted, as a clean-up of `*.log` does. False if that cannot be found out. */
+/** True if LevelDB's write-ahead log was deleted, and its link too. False if that cannot be found out. */
 export function lacksLog(location: string): boolean {
   try {
     // A single listing may miss both files while LevelDB replaces its log.
@@ -105,13 +108,6 @@ function readCurrent(file: Buffer): string {
 
 function fileName(number: number, ending: string): string {
   return `${number}`.padStart(6, '0') + ending;
-}
-
-function logsFrom(first: number, names: readonly string[]): string[] {
-  const numberOf = (name: string) => Number.parseInt(name, 10);
-  return names
-    .filter((name) => /^\d+\.log$/.test(name) && numberOf(name) >= first)
-    .sort((a, b) => numberOf(a) - numberOf(b));
 }
 
 /**
