@@ -3,7 +3,7 @@
  */
 
 import assert from 'node:assert/strict';
-import { cpSync, existsSync, renameSync } from 'node:fs';
+import { cpSync, existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { planCluster } from '../../../src/core/control/index.ts';
@@ -12,7 +12,7 @@ import { LocalCluster } from '../../../src/engines/cluster/index.ts';
 import { verifyFolder } from '../../../src/node/storage/index.ts';
 import { until } from '../../helpers/leto.ts';
 import { clusterPorts } from '../../helpers/ports.ts';
-import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
+import { atEnd, endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
 import { fileListing } from '../../node/storage/fixtures.ts';
 import { replacements } from '../../node/storage/replacements.ts';
@@ -125,3 +125,19 @@ test('a node added at runtime refuses to restart if its data folder is missing, 
   await assert.rejects(cluster.restart('n2'), { code: 'LETO_DATA_DAMAGED' });
   assert.equal(existsSync(folder), false);
 });
+
+for (const part of ['.', 'n1']) {
+  test(`closing a temporary cluster keeps the data of another cluster that was put in its folder (${part})`, async (t) => {
+    const other = join(temporaryFolder(t), 'other');
+    await (await start(t, other)).close();
+    const options = { ...steadyTiming, ...(await clusterPorts()), nodes: 1 };
+    const cluster = await LocalCluster.start(options);
+    const kept = `${cluster.dataDir}-kept`;
+    atEnd(t, () => rmSync(kept, { recursive: true, force: true }));
+    await cluster.kill('all');
+    rmSync(join(cluster.dataDir, part), { recursive: true });
+    renameSync(join(other, part), join(cluster.dataDir, part));
+    await assert.rejects(cluster.close(), { code: 'LETO_DATA_FOREIGN', message: /-kept; move/ });
+    await verifyFolder(join(kept, 'n1'));
+  });
+}

@@ -34,7 +34,7 @@ import {
   writeFirstRecord,
 } from './cluster-record.ts';
 import { FolderPlace } from './folder-place.ts';
-import { createTemporaryFolder, deleteTemporaryFolder } from './temporary-folders.ts';
+import { closeTemporaryFolder, createTemporaryFolder } from './temporary-folders.ts';
 
 const dataDirAdvice = 'choose another --data-dir';
 
@@ -181,7 +181,7 @@ export class ClusterFolder {
   /** Frees the folder for another owner, or deletes it if it is temporary. */
   async close(): Promise<void> {
     await this.#origin.claim?.release();
-    if (this.isTemporary) await deleteTemporaryFolder(this.path);
+    if (this.isTemporary) await closeTemporaryFolder(this.path, this.clusterId);
   }
 }
 

@@ -3,9 +3,10 @@
  * the folder's lock. So the next cluster to start can clean up after a killed process, and no signal handler is needed.
  */
 
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { jsonFields, LetoError } from '../../../core/base/index.ts';
 import {
   claimFolder,
   deleteAtExit,
@@ -13,8 +14,10 @@ import {
   keepAtExit,
   type Lock,
   ownProcess,
+  renamePath,
   stateOfProcess,
 } from '../../../node/platform/index.ts';
+import { recordName } from './cluster-record.ts';
 import { keepFiles } from './keep-files.ts';
 
 /** Matches a temporary folder's name, `leto-cluster-<process>_<random>`, and captures the creating process. */
@@ -41,6 +44,36 @@ export async function deleteTemporaryFolder(path: string): Promise<void> {
     () => {},
   );
   await protection?.lock?.release();
+}
+
+/**
+ * Deletes the folder of a temporary cluster, unless somebody has put the data of another cluster there.
+ * @throws {LetoError} LETO_DATA_FOREIGN, which says where that data is now
+ */
+export async function closeTemporaryFolder(path: string, clusterId: string): Promise<void> {
+  if (!(await holdsOtherCluster(path, clusterId))) return deleteTemporaryFolder(path);
+  keepAtExit(path);
+  // Under its own name, the folder would count as abandoned.
+  const kept = `${path}-kept`;
+  await protections.get(path)?.lock?.release();
+  await renamePath(path, kept);
+  await deleteTemporaryFolder(path);
+  throw new LetoError(
+    'LETO_DATA_FOREIGN',
+    `the cluster has stopped, but its temporary folder held the data of another cluster, so it is kept as ${kept}; ` +
+      'move or delete it',
+  );
+}
+
+async function holdsOtherCluster(path: string, clusterId: string): Promise<boolean> {
+  const names = await readdir(path).catch(() => []);
+  const files = ['.', ...names].flatMap((name) => [
+    join(name, recordName),
+    join(name, 'node.json'),
+  ]);
+  const texts = files.map((file) => readFile(join(path, file), 'utf8').catch(() => ''));
+  const ids = (await Promise.all(texts)).map((text) => jsonFields(text).clusterId ?? clusterId);
+  return ids.some((id) => id !== clusterId);
 }
 
 /** Deletes the temporary folders of dead processes. A failed deletion is not retried until the next cluster starts. */
