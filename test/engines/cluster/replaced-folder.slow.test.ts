@@ -130,14 +130,12 @@ for (const part of ['.', 'n1']) {
   test(`closing a temporary cluster keeps the data of another cluster that was put in its folder (${part})`, async (t) => {
     const other = join(temporaryFolder(t), 'other');
     await (await start(t, other)).close();
-    const options = { ...steadyTiming, ...(await clusterPorts()), nodes: 1 };
-    const cluster = await LocalCluster.start(options);
-    const kept = `${cluster.dataDir}-kept`;
+    const folder = await openClusterFolder(planCluster({ nodes: 1 }));
+    const kept = `${folder.path}-kept`;
     atEnd(t, () => rmSync(kept, { recursive: true, force: true }));
-    await cluster.kill('all');
-    rmSync(join(cluster.dataDir, part), { recursive: true });
-    renameSync(join(other, part), join(cluster.dataDir, part));
-    await assert.rejects(cluster.close(), { code: 'LETO_DATA_FOREIGN', message: /-kept; move/ });
+    rmSync(join(folder.path, part), { recursive: true, force: true });
+    renameSync(join(other, part), join(folder.path, part));
+    await assert.rejects(folder.close(), { code: 'LETO_DATA_FOREIGN', message: /-kept; move/ });
     await verifyFolder(join(kept, 'n1'));
   });
 }

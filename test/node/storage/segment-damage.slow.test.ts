@@ -21,6 +21,7 @@ import {
   logWrite,
   markIn,
   segmentIn,
+  withData,
 } from './fixtures.ts';
 
 /** Two versions of one data folder: killed before its last write was synced, and closed cleanly. */
@@ -117,13 +118,15 @@ test('a torn record does not reappear after new entries are appended', async (t)
   const segment = readFileSync(segmentIn(killed, 1));
   writeFileSync(segmentIn(killed, 1), segment.fill(0, last.to - 8));
   const data = await DataFolder.open(dataOptions(killed));
-  assert.deepEqual(await data.store.load(), stateBeforeLastWrite);
+  assert.deepEqual([await data.store.load(), data.store.wasTorn], [stateBeforeLastWrite, true]);
   await data.store.persist(logWrite(hardState(3), entries(9, 1, 3)));
   const killedAgain = crashImage(killed, `${killed}-again`);
   await data.close();
   const expected = [...stateBeforeLastWrite.entries, ...entries(9, 1, 3)];
   for (const folder of [killedAgain, killed]) {
-    assert.deepEqual((await load(folder)).entries, expected);
+    await withData(dataOptions(folder), async ({ store }) =>
+      assert.deepEqual([(await store.load()).entries, store.wasTorn], [expected, false]),
+    );
   }
 });
 
