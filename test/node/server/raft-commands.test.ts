@@ -64,7 +64,7 @@ test('RAFT STATUS shows the advertised address of the node and the configured ad
   const status = (await client.ask('raft status')) as Value[];
   const after = status.slice(status.indexOf('clusterId') + 2, -2);
   const pairs = Object.entries(addresses).flat();
-  assert.deepEqual(after, ['raftAddress', '127.0.0.1:15379', 'addresses', pairs]);
+  assert.deepEqual(after, ['raftAddress', '127.0.0.1:15379', 'addresses', pairs, 'storeIds', []]);
 });
 
 test("RAFT LOG shows the members' addresses in a membership entry", async (t) => {
