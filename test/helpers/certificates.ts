@@ -34,11 +34,12 @@ export class Authority {
   }
 
   /** Signs a certificate that is valid for a day; resolves with the paths of its files. */
-  async sign(name: string, key = newKey): Promise<TlsSettings> {
+  async sign(name: string, key = newKey, usages?: string): Promise<TlsSettings> {
     const names = ['-keyout', `${name}.key`, '-out', `${name}.csr`, '-subj', `/CN=${name}`];
+    if (usages) names.push('-addext', `extendedKeyUsage=${usages}`);
     await this.#openssl('req', ...key, ...names);
     const signing = ['-CA', 'ca.crt', '-CAkey', 'ca.key', '-CAcreateserial', '-days', '1'];
-    const files = ['-in', `${name}.csr`, '-out', `${name}.crt`];
+    const files = ['-in', `${name}.csr`, '-out', `${name}.crt`, '-copy_extensions', 'copy'];
     await this.#openssl('x509', '-req', ...signing, ...files);
     const at = (file: string) => join(this.folder, file);
     return { cert: at(`${name}.crt`), key: at(`${name}.key`), ca: at('ca.crt') };

@@ -71,6 +71,7 @@ import { IdleCollector } from './idle-collector.ts';
 import { openPeerNetwork, type PeerNetwork } from './peer-network.ts';
 import { eventNowMs } from './real-time.ts';
 import { type Recovered, recover } from './recover.ts';
+import { checkNoOriginalRuns } from './running-original.ts';
 import { peerRuleSetMin } from './tcp-options.ts';
 import { ClientWatch } from './telemetry/client-watch.ts';
 import { NodeTelemetry } from './telemetry/node-telemetry.ts';
@@ -265,6 +266,7 @@ export class Node {
    */
   async start(): Promise<void> {
     this.#accessReports.checkStart();
+    await checkNoOriginalRuns(this.#settings, this.#replica.raftState.configuration);
     await this.#heard?.load();
     for (const [peer, ruleSetMax] of this.#heard?.byPeer ?? [])
       this.#replica.handle({ type: 'peerRuleSet', peer, ruleSetMax });

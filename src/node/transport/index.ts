@@ -7,7 +7,7 @@ export { type DigestReport, isOfRaft, type PeerMessage, type Publication } from 
 export { PortTransport } from './port-transport.ts';
 export type { AdvertisedAddresses, Hello, HistoryClaim } from './tcp-hello.ts';
 export { backoffMsMax } from './tcp-link.ts';
-export { probePort } from './tcp-probe.ts';
+export { isMemberAt, probePort } from './tcp-probe.ts';
 export { type TcpHandlers, TcpTransport, type TcpTransportOptions } from './tcp-transport.ts';
 export {
   createServer,

@@ -17,6 +17,7 @@ const refusalReasons = [
   'secretMismatch',
   'senderStore',
   'receiverStore',
+  'twin',
 ] as const;
 export type RefusalReason = (typeof refusalReasons)[number];
 

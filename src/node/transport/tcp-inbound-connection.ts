@@ -24,6 +24,8 @@ interface LocalIdentity extends Pick<Protection, 'secret' | 'skipsSeals'> {
   /** Returns the rule set (version of the state machine's limits and costs) that a peer must support. */
   ruleSetMin(): number;
   storeConflict(hello: ReceivedHello, grantsVote: boolean): StoreConflict | null;
+  /** True while another process with the sender's id is in touch with this node. */
+  hasTwin(hello: ReceivedHello): boolean;
 }
 
 interface InboundHandlers {
@@ -51,6 +53,8 @@ export class TcpInboundConnection {
   /** The messages of the chunk that is being decoded. */
   #messages: PeerMessage[] = [];
   #isOfOtherCluster = false;
+  /** When the peer last sent anything, as `performance.now()`. */
+  heardAtMs = 0;
   #handleFrame: (frame: Buffer) => void = (frame) => this.#handleHello(frame);
 
   constructor(socket: Socket, local: LocalIdentity, handlers: InboundHandlers) {
@@ -63,6 +67,7 @@ export class TcpInboundConnection {
 
   /** A publication is one frame however large it is, so decoding it may have to be announced first. */
   #read(chunk: Buffer): void {
+    this.heardAtMs = performance.now();
     const isDeferred = this.#handlers.maybeDefer(this.#decoder.bytesCompletedBy(chunk), () => {
       if (this.#socket.destroyed) return;
       this.#decode(chunk);
@@ -117,6 +122,7 @@ export class TcpInboundConnection {
     this.#handlers.onCalled(hello);
     if (this.#isOfOtherCluster) throw new Refusal('cluster', 'a node of another cluster');
     this.#checkStores(hello, false);
+    if (this.#local.hasTwin(hello)) throw new Refusal('twin', 'a second node with one id');
   }
 
   #checkStores(hello: ReceivedHello, grantsVote: boolean): void {

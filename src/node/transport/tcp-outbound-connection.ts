@@ -44,6 +44,9 @@ export const refusals: Readonly<Record<RefusalReason, string>> = {
   receiverStore:
     'the node at its address runs on another data folder than that member; start it on its current ' +
     'folder, or send LEAVE for it and let it join again',
+  twin:
+    "another running node has this node's id; if this folder is a copy, stop this node, and use " +
+    '-backup and -restore to start a second cluster',
 };
 const wrongProofReason = 'it does not know the secret; it may be an impostor';
 const notRaftPortReason = 'the port at its address is not a Raft port';

@@ -67,6 +67,14 @@ export interface TcpHandlers extends TransportHandlers {
 /** The idle time before TCP keep-alive probes start. If they go unanswered, the connection closes 10 s later. */
 const keepAliveDelayMs = 5000;
 
+/** A running peer sends at least its digests every second. After this much silence, it may have been restarted elsewhere. */
+const peerSilenceMsMax = 3000;
+
+interface InboundPeer extends Pick<Hello, 'tokenHash'> {
+  readonly socket: Socket;
+  readonly connection: TcpInboundConnection;
+}
+
 export class TcpTransport implements Transport {
   readonly #options: TcpTransportOptions;
   readonly #handlers: TcpHandlers;
@@ -74,7 +82,7 @@ export class TcpTransport implements Transport {
   readonly #links = new Map<NodeId, TcpLink>();
   readonly #pendingHandshakes = new PendingHandshakes();
   /** Each peer's inbound connection, once its handshake has succeeded. */
-  readonly #inboundSockets = new Map<NodeId, Socket>();
+  readonly #inbound = new Map<NodeId, InboundPeer>();
   /** The peers that have been reported as too old since they were last admitted. */
   readonly #tooOld = new Set<NodeId>();
   readonly #writer = new ByteWriter();
@@ -182,7 +190,7 @@ export class TcpTransport implements Transport {
 
   async close(): Promise<void> {
     for (const link of this.#links.values()) link.close();
-    for (const socket of this.#inboundSockets.values()) socket.destroy();
+    for (const { socket } of this.#inbound.values()) socket.destroy();
     this.#pendingHandshakes.destroyAll();
     const closed = once(this.#server, 'close');
     this.#server.close();
@@ -194,17 +202,25 @@ export class TcpTransport implements Transport {
     const { secret, skipsSeals = false } = protection;
     const storeConflict = ({ from, store }: Hello, grantsVote: boolean) =>
       stores && store ? stores.conflictWith(from, store, grantsVote) : null;
-    new TcpInboundConnection(
+    const hasTwin = (hello: Hello) => this.#hasTwin(hello);
+    const connection: TcpInboundConnection = new TcpInboundConnection(
       socket,
-      { id, clusterId, secret, skipsSeals, ruleSetMin, storeConflict },
+      { id, clusterId, secret, skipsSeals, ruleSetMin, storeConflict, hasTwin },
       {
         onCalled: (hello) => this.#reportIfMistaken(hello),
-        onAdmitted: (hello) => this.#admit(socket, hello),
+        onAdmitted: (hello) => this.#admit(socket, connection, hello),
         onTooOld: (peer) => this.#reportTooOld(peer),
         onMessage: (message) => this.#handlers.onMessage(message),
         maybeDefer: (bytes, decode) => this.#handlers.maybeDefer?.(bytes, decode) ?? false,
       },
     );
+  }
+
+  /** Each process has a token of its own. A thread has no twin, because its supervisor starts it only once. */
+  #hasTwin({ from, tokenHash, advertisedAddresses }: Hello): boolean {
+    const other = this.#inbound.get(from);
+    if (!advertisedAddresses || !other?.tokenHash || other.tokenHash === tokenHash) return false;
+    return performance.now() - other.connection.heardAtMs < peerSilenceMsMax;
   }
 
   #reportIfMistaken(hello: Hello): void {
@@ -222,16 +238,16 @@ export class TcpTransport implements Transport {
   }
 
   /** Registers a peer's inbound connection, and closes any older connection, which the peer has abandoned. */
-  #admit(socket: Socket, hello: ReceivedHello): void {
+  #admit(socket: Socket, connection: TcpInboundConnection, hello: ReceivedHello): void {
     const { from, advertisedAddresses, tokenHash } = hello;
     this.#handlers.onPeerPassword?.(from, hello.hasPassword ?? false);
     this.#pendingHandshakes.release(socket);
-    this.#inboundSockets.get(from)?.destroy();
-    this.#inboundSockets.set(from, socket);
+    this.#inbound.get(from)?.socket.destroy();
+    this.#inbound.set(from, { socket, connection, tokenHash });
     this.#tooOld.delete(from);
     socket.once('close', () => {
-      if (this.#inboundSockets.get(from) !== socket) return;
-      this.#inboundSockets.delete(from);
+      if (this.#inbound.get(from)?.socket !== socket) return;
+      this.#inbound.delete(from);
       if (advertisedAddresses) this.#handlers.onPeerDisconnected?.(from);
     });
     if (tokenHash) this.#handlers.onPeerToken?.(from, tokenHash);

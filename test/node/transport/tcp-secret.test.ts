@@ -253,9 +253,10 @@ test('the answers to a handshake keep the numbers that other releases know, and 
     'secretMismatch',
     'senderStore',
     'receiverStore',
+    'twin',
   ] as const;
   for (const [number, reason] of reasons.entries())
     assert.deepEqual([...encodeHelloAnswer({ type: 'refusal', reason })], [3, number]);
-  for (const bytes of [[], [0, 0], [1, 0], [2, 0], [3], [3, 8], [3, 0, 0], [4]])
+  for (const bytes of [[], [0, 0], [1, 0], [2, 0], [3], [3, 9], [3, 0, 0], [4]])
     assert.throws(() => readHelloAnswer(Uint8Array.from(bytes)), { code: 'LETO_DATA_DAMAGED' });
 });

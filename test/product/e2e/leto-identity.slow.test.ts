@@ -1,7 +1,7 @@
 /** Tests that a `leto` node which is not the member that its id names neither votes nor founds a second cluster. */
 
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { LetoNodes, LetoProcess } from '../../helpers/leto.ts';
@@ -29,21 +29,31 @@ test('the old folder of a replaced node does not vote, and the new one still has
   await behind.waitForLog(/cannot connect to id3: the node at its address runs on another data/);
   assert.equal(await nodes.ask(2, 'raft', 'leader'), null);
   await old.end('SIGKILL');
-  nodes.run(3, ...newFolder);
+  nodes.run(4, '-id', 'id3', ...newFolder);
   await nodes.waitForReply(2, 'acknowledged', 'get', 'k');
 
-  const elsewhere = nodes.run(
-    4,
-    '-id',
-    'id3',
-    '-raftdir',
-    join(nodes.folder, 'id3'),
-    '-join',
-    `:${nodes.respPort(2)}`,
-  );
-  await elsewhere.waitForLog(/id3 has been replaced by a node with another data folder/);
-  assert.doesNotMatch(elsewhere.log, /has joined/);
+  const again = nodes.run(3, '-join', `:${nodes.respPort(2)}`);
+  await again.waitForLog(/id3 has been replaced by a node with another data folder/);
+  assert.doesNotMatch(again.log, /has joined/);
   await nodes.command(2, 'set', 'k', 'later');
+});
+
+test('a copy of a folder takes the place of no running member, whichever starts first', async (t) => {
+  const { nodes, third } = await LetoNodes.three(t);
+  await third.end('SIGTERM');
+  cpSync(join(nodes.folder, 'id3'), join(nodes.folder, 'id4'), { recursive: true });
+  const original = nodes.run(3);
+  await nodes.ready(1, 2, 3);
+  const refused = nodes.run(4, '-id', 'id3');
+  assert.equal(await refused.ended(), 1);
+  assert.match(refused.log, /id3 of this cluster already runs at .* use -backup and -restore/);
+
+  await original.end('SIGTERM');
+  nodes.run(4, '-id', 'id3');
+  await nodes.waitForReply(4, 0, 'exists', 'k');
+  await nodes.run(3).waitForLog(/cannot connect to id\d: another running node has this node's id/);
+  await nodes.command(1, 'set', 'k', 'v');
+  await nodes.waitForReply(4, 'v', 'get', 'k');
 });
 
 test('a first node that lost its disk founds no second cluster, and joins as its error says', async (t) => {

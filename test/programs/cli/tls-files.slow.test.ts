@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readTls } from '../../../src/programs/cli/shell/tls-files.ts';
+import { checkNodeCertificate, readTls } from '../../../src/programs/cli/shell/tls-files.ts';
 import { Authority, weakKey } from '../../helpers/certificates.ts';
 import { missing } from '../../helpers/tools.ts';
 
@@ -19,4 +19,17 @@ test('a matching certificate, key and CA are accepted, unless OpenSSL finds a ke
     [await weak.sign('node'), /^OpenSSL refuses the CA of -tls-cert .* \(.*too small\); make/],
   ] as const)
     assert.throws(() => readTls(files, '-', Date.now()), { code: 'LETO_BAD_OPTION', message });
+});
+
+test('a node needs a certificate that is for both servers and clients', {
+  skip: missing('openssl'),
+}, async (t) => {
+  const authority = await Authority.create(t);
+  const checkFor = async (usages?: string) => {
+    const files = await authority.sign('node', undefined, usages);
+    checkNodeCertificate(readTls(files, '-', Date.now()));
+  };
+  for (const usages of [undefined, 'clientAuth,serverAuth']) await checkFor(usages);
+  for (const usages of ['serverAuth', 'clientAuth'])
+    await assert.rejects(checkFor(usages), /a node is both; make one with/);
 });

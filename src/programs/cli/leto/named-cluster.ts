@@ -77,7 +77,10 @@ export class NamedCluster {
    */
   untilNoMember(): Promise<void> {
     const { id, folder } = this.#plan;
-    this.#notice(`${id} has no data in ${folder} yet, and contacts ${formatAddress(this.#member)}`);
+    this.#notice(
+      `${id} has no data in ${folder} yet, and contacts ${formatAddress(this.#member)}; it can join only while ` +
+        'a majority of the members runs, so if their data is lost too, restore a backup',
+    );
     let firstAbsence: MemberStatus | null = null;
     return this.#retry<void>(async () => {
       const asked = await this.#askForStatus();

@@ -27,6 +27,7 @@ import {
 } from '../../../core/control/index.ts';
 import { userPath } from '../../../node/platform/index.ts';
 import { holdsNodeData, nodeIdIn } from '../../../node/runtime/index.ts';
+import { checkNodeCertificate } from '../shell/tls-files.ts';
 import { defaultValueOf, type FlagName, type FlagValues } from './flags.ts';
 import type { MemberEndpoint } from './join.ts';
 import { type LogLevel, logLevels } from './log.ts';
@@ -107,6 +108,7 @@ export function planLeto(given: FlagValues, storedId: string | null = null): Let
   const knownHost = (address: Address) => (isWildcard(address) ? raft.host : address.host);
   const { protection, warnings } = readProtection(flags);
   checkSecret(protection);
+  checkNodeCertificate(protection.tls);
   const isInsecure = Boolean(flags.get('insecure'));
   const folder = folderOf(flags, id);
   const readsUsers = !flags.get('init') && !flags.has('restore') && holdsNodeData(folder);

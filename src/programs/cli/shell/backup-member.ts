@@ -12,6 +12,7 @@ import { type ByteString, LetoError } from '../../../core/base/index.ts';
 import { type Address, formatAddress, nothingNewText } from '../../../core/control/index.ts';
 import {
   ClientConnection,
+  ConnectionClosed,
   type Credentials,
   explainRefusal,
   fieldsIn,
@@ -56,7 +57,12 @@ export async function backupMember(
     const outcome = tool === tools.export ? 'nothing was exported' : 'no backup was taken';
     throw new LetoError('LETO_NODE_STATE', `${outcome} from ${formatAddress(source)}: ${why}`);
   };
-  const fail = (error: Error) => refuse(error.message);
+  const fail = (error: Error) => {
+    const mayNeedTls = error instanceof ConnectionClosed && source.tls === null;
+    return refuse(
+      mayNeedTls ? `${error.message}; if it uses TLS, give the TLS flags` : error.message,
+    );
+  };
   using connection = await ClientConnection.open(source, replyMsMax).catch(fail);
   const send: Send = (words) => connection.ask(words).catch(fail);
   const ask: Send = async (words) => {

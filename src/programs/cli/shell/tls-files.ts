@@ -63,6 +63,22 @@ function readAll(files: TlsSettings, options: TlsSettings, nowMs: number): TlsSe
   return { cert, key, ca };
 }
 
+/** The ids of the extended key usages `serverAuth` and `clientAuth`. */
+const nodeUsages = ['1.3.6.1.5.5.7.3.1', '1.3.6.1.5.5.7.3.2'];
+
+/**
+ * A node dials its peers with the certificate that it serves. Open connections would hide a wrong one until a restart.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkNodeCertificate(tls: TlsSettings | null): void {
+  const usages = (tls && new X509Certificate(tls.cert).keyUsage) ?? nodeUsages;
+  if (nodeUsages.every((usage) => usages.includes(usage))) return;
+  throw badOption(
+    '-tls-cert is not for both servers and clients, but a node is both; make one with ' +
+      'extendedKeyUsage=serverAuth,clientAuth, or without that extension',
+  );
+}
+
 /** OpenSSL refuses some well-formed certificates, such as those with an RSA key of 1,024 bits. */
 function checkWithOpenSsl(tls: TlsSettings, label: string): void {
   try {
