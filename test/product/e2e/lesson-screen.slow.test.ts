@@ -70,9 +70,9 @@ test(
     await terminal.shows(/set a 1; get a → OK; "1"[\s\S]*^ Enter next: Count/m);
     terminal.keys('Enter');
     await terminal.shows(/2\/3 Count /);
-    const { stderr } = await program.run('send', 'leader', 'incr', 'b');
-    const [, advised = ''] = /type: .*leto-cluster\S* (.+)/.exec(stderr) ?? [];
-    assert.equal((await program.run(...advised.split(' '))).stdout, '(integer) 1\n');
+    const words = ['send', 'leader', 'incr', 'b'];
+    const [, advised = ''] = /add (--name \S+)/.exec((await program.run(...words)).stderr) ?? [];
+    assert.equal((await program.run(...words, ...advised.split(' '))).stdout, '(integer) 1\n');
     await terminal.shows(/b = 1[\s\S]*^ Enter next: Kill/m);
     terminal.keys('Enter');
     await terminal.shows(/3\/3 Kill /);

@@ -35,7 +35,7 @@ test('the old folder of a replaced node does not vote, and the new one still has
   const again = nodes.run(3, '-join', `:${nodes.respPort(2)}`);
   await again.waitForLog(/id3 has been replaced by a node with another data folder/);
   assert.doesNotMatch(again.log, /has joined/);
-  await nodes.command(2, 'set', 'k', 'later');
+  await nodes.waitForReply(4, 'acknowledged', 'get', 'k');
 });
 
 test('a copy of a folder takes the place of no running member, whichever starts first', async (t) => {
