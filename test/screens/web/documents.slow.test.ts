@@ -363,7 +363,7 @@ test(
   options,
   async () => {
     await assertShownAsText(await openPage(pageDocument({ l: hostileLesson() }), '#lesson=l'));
-    const acts = [{ atMs: 0, intent: { type: 'kill', target: hostile } } as const];
+    const acts = [{ atMs: 0, intent: { type: hostile } as never }];
     const link = toWorldLink({ options: {}, acts, nowMs: 0 });
     await assertShownAsText(await openPage(pageDocument(), link));
     const text = hostileRecording();
