@@ -4,7 +4,7 @@
  * current build of `leto`.
  */
 
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -124,7 +124,10 @@ export class Container {
  */
 function mountLines(top: string, volumes: readonly (readonly [string, string])[]): string[] {
   const system = ['/usr', '/bin', '/lib', '/lib64', '/etc/alternatives'].filter(fs.existsSync);
+  // redis-cli may be installed outside /usr, together with its libraries.
+  const redisCli = fs.realpathSync(execSync('command -v redis-cli', { encoding: 'utf8' }).trim());
   const image = [
+    [dirname(dirname(redisCli)), '/opt/redis'],
     ...system.map((path) => [path, path] as const),
     [dirname(dirname(process.execPath)), '/opt/node'],
     [root, '/opt/leto'],
@@ -133,6 +136,7 @@ function mountLines(top: string, volumes: readonly (readonly [string, string])[]
   for (const [, path] of [...image, ...writable]) fs.mkdirSync(top + path, { recursive: true });
   fs.mkdirSync(`${top}/opt/bin`);
   fs.symlinkSync('/opt/node/bin/node', `${top}/opt/bin/node`);
+  fs.symlinkSync('/opt/redis/bin/redis-cli', `${top}/opt/bin/redis-cli`);
   fs.writeFileSync(`${top}/opt/bin/leto`, '#!/bin/sh\nexec node /opt/leto/bin/leto.js "$@"\n', {
     mode: 0o755,
   });
