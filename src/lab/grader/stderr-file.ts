@@ -8,7 +8,7 @@ import { closeSync, fstatSync, ftruncateSync, openSync, readSync, unlinkSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LetoError } from '../../core/base/index.ts';
-import { codeOrMessageOf } from '../../node/platform/index.ts';
+import { codeOrMessageOf, privateMode } from '../../node/platform/index.ts';
 
 /** Longer stderr output is cut to this size by removing its middle, since the error message may be at either end. */
 const keptBytesMax = 4096;
@@ -27,7 +27,7 @@ export class StderrFile {
   constructor() {
     const path = join(tmpdir(), `leto-lab-${randomUUID()}`);
     try {
-      this.descriptor = openSync(path, 'ax', 0o600);
+      this.descriptor = openSync(path, 'ax', privateMode);
       this.#reader = openSync(path, 'r+');
       // Unlink the file while it is open, so that it can never be left behind.
       unlinkSync(path);

@@ -6,6 +6,7 @@
 import { once } from 'node:events';
 import { chmod } from 'node:fs/promises';
 import { connect, type Server, type Socket } from 'node:net';
+import { privateMode } from './file-privacy.ts';
 import { connectToPipe, listenOnPipe, newPipeName } from './secret-pipe.ts';
 import { codeOf, isWindows } from './system.ts';
 import { isMissing } from './system-errors.ts';
@@ -35,7 +36,7 @@ export async function listenLocally(
     throw error;
   }
   server.on('connection', accept);
-  await chmod(path, 0o600);
+  await chmod(path, privateMode);
   return () => server.close();
 }
 

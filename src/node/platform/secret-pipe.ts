@@ -9,6 +9,7 @@ import { once } from 'node:events';
 import { unlinkSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { connect, type Server, type Socket } from 'node:net';
+import { privateMode } from './file-privacy.ts';
 
 const secretCharacters = 64;
 /** How long a client may take to send the secret. */
@@ -29,7 +30,7 @@ export async function listenOnPipe(
   const onConnection = (socket: Socket) => awaitSecret(socket, Buffer.from(secret), accept);
   await once(server.on('connection', onConnection).listen(pipe), 'listening');
   try {
-    await writeFile(path, secret + pipe, { flag: 'wx', mode: 0o600 });
+    await writeFile(path, secret + pipe, { flag: 'wx', mode: privateMode });
   } catch (error) {
     await once(server.off('connection', onConnection).close(), 'close');
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return null;

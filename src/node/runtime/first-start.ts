@@ -74,7 +74,7 @@ function hasHistoryError(
   const member = resp ? formatAddress(resp) : `the -listen address of ${peer}`;
   const message =
     `${dataDir} holds no data of ${id}, but ${peer} has run before; choose the -raftdir that ` +
-    `holds the data, or, if it is lost and no copy of it will ever run again, send LEAVE ${id} to ${member} ` +
+    `holds the data, or, if it is lost, send LEAVE ${id} to ${member} ` +
     `and start this node again with -join ${member}`;
   return new LetoError('LETO_NODE_STATE', message);
 }

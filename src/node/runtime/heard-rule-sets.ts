@@ -8,7 +8,8 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { jsonFields } from '../../core/base/index.ts';
 import { type NodeId, nodeId } from '../../core/raft/index.ts';
-import { databaseName, fileMode } from '../storage/index.ts';
+import { privateMode } from '../platform/index.ts';
+import { databaseName } from '../storage/index.ts';
 
 const formatVersion = 1;
 /** Several times the largest cluster. Peers that never became members could otherwise fill the file. */
@@ -37,7 +38,7 @@ export class HeardRuleSets {
     this.byPeer.set(peer, ruleSet);
     const text = `${JSON.stringify({ formatVersion, ruleSets: Object.fromEntries(this.byPeer) })}\n`;
     this.written = this.written
-      .then(() => writeFile(this.#path, text, { mode: fileMode }))
+      .then(() => writeFile(this.#path, text, { mode: privateMode }))
       .catch(() => {});
   }
 }

@@ -8,7 +8,6 @@ export { BackupReader } from './backup/backup-reader.ts';
 export { BackupWriter } from './backup/backup-writer.ts';
 export { restoreFolder } from './backup/restore-folder.ts';
 export { type DataOptions, deleteUnusedData, holdsNodeData, readOwner } from './data-folder.ts';
-export { fileMode } from './files/blocking-file.ts';
 export { replaceFile } from './files/durable-file.ts';
 export { readIdentity } from './identity.ts';
 export { databaseName, loadLevelDb } from './leveldb/database.ts';

@@ -12,6 +12,7 @@ import {
   isDevice,
   keepAtExit,
   orUnwritable,
+  privateMode,
   renamePath,
   syncFolderInPool,
 } from '../../node/platform/index.ts';
@@ -50,7 +51,7 @@ export class ExportWriter implements CopyTarget {
     const temporaryPath = `${path}.${randomBytes(4).toString('hex')}.new`;
     const file = await orUnwritable(path, () => {
       checkPathNames(path);
-      return open(temporaryPath, 'wx', 0o600);
+      return open(temporaryPath, 'wx', privateMode);
     });
     deleteAtExit(temporaryPath);
     return new ExportWriter(path, temporaryPath, file, options);

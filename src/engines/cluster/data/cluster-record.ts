@@ -9,6 +9,7 @@ import {
   isMissing,
   listContent,
   pathExists,
+  privateMode,
   readUserFile,
   renamePath,
   syncFolderInPool,
@@ -118,7 +119,10 @@ export async function replaceRecord(
   { isDurable = true } = {},
 ): Promise<void> {
   const file = join(path, recordName);
-  await writeFile(`${file}.new`, `${JSON.stringify(record)}\n`, { mode: 0o600, flush: isDurable });
+  await writeFile(`${file}.new`, `${JSON.stringify(record)}\n`, {
+    mode: privateMode,
+    flush: isDurable,
+  });
   await renamePath(`${file}.new`, file);
   // Sync the rename. Otherwise a power loss could bring back an older cluster.json that lists a node as having no data
   // yet, and a loss of that node's data would go unnoticed.
@@ -131,7 +135,7 @@ export async function replaceRecord(
  */
 export async function writeFirstRecord(path: string, record: ClusterRecord): Promise<void> {
   const own = join(path, `${recordName}.${record.clusterId}.new`);
-  await writeFile(own, `${JSON.stringify(record)}\n`, { mode: 0o600, flush: true });
+  await writeFile(own, `${JSON.stringify(record)}\n`, { mode: privateMode, flush: true });
   try {
     await link(own, join(path, recordName));
     await syncFolderInPool(path);

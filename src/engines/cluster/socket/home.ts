@@ -28,6 +28,7 @@ import {
   isDenied,
   isMissing,
   ownProcess,
+  privateMode,
   renamePath,
   stateOfProcess,
   unwritableError,
@@ -99,7 +100,7 @@ export function testMarkPath(name: string): string {
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE */
 export async function writeTestMark(name: string): Promise<void> {
-  await writeFile(testMarkPath(name), ownProcess(), { mode: 0o600 }).catch((error) => {
+  await writeFile(testMarkPath(name), ownProcess(), { mode: privateMode }).catch((error) => {
     throw unusableError(clusterHome(name), 'write to', error);
   });
 }
@@ -142,7 +143,7 @@ const formatVersion = 1;
  */
 export function openLog(name: string): number {
   try {
-    return openSync(logPath(name), 'a', 0o600);
+    return openSync(logPath(name), 'a', privateMode);
   } catch (error) {
     throw unusableError(logPath(name), 'write to', error);
   }
@@ -183,7 +184,7 @@ export async function writeHomeRecord(name: string, record: HomeRecord): Promise
   const file = join(clusterHome(name), recordName);
   try {
     const text = `${JSON.stringify({ formatVersion, ...record })}\n`;
-    await writeFile(`${file}.new`, text, { mode: 0o600 });
+    await writeFile(`${file}.new`, text, { mode: privateMode });
     await renamePath(`${file}.new`, file);
   } catch (error) {
     throw unusableError(clusterHome(name), 'write to', error);

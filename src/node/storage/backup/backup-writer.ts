@@ -16,10 +16,10 @@ import {
   isDevice,
   keepAtExit,
   orUnwritable,
+  privateMode,
   renamePath,
   syncFolderInPool,
 } from '../../platform/index.ts';
-import { fileMode } from '../files/blocking-file.ts';
 import { type BackupHeader, encodeChunkHead, encodeHeader } from './backup-format.ts';
 
 interface WriterOptions {
@@ -49,7 +49,7 @@ export class BackupWriter {
     const temporaryPath = `${path}.${randomBytes(4).toString('hex')}.new`;
     const file = await orUnwritable(path, () => {
       checkPathNames(temporaryPath);
-      return open(temporaryPath, 'wx', fileMode);
+      return open(temporaryPath, 'wx', privateMode);
     });
     deleteAtExit(temporaryPath);
     return new BackupWriter(path, temporaryPath, file, replaces);

@@ -1,9 +1,7 @@
 /** A file whose reads, writes and syncs block the thread, and so never queue in Node's thread pool. */
 
 import { closeSync, fstatSync, openSync, readSync, statSync, writeSync } from 'node:fs';
-import { isMissing, isSameFile, syncFile } from '../../platform/index.ts';
-
-export const fileMode = 0o600;
+import { isMissing, isSameFile, privateMode, syncFile } from '../../platform/index.ts';
 
 /** Throws if a store's paths no longer lead to the data that it opened. Call it before changing a file by its path. */
 export type PlaceCheck = () => void;
@@ -67,7 +65,7 @@ export class BlockingFile {
   open(): number {
     if (this.#descriptor === null) {
       this.#checkPlace?.();
-      this.#descriptor = openSync(this.path, this.#flags, fileMode);
+      this.#descriptor = openSync(this.path, this.#flags, privateMode);
     }
     return this.#descriptor;
   }

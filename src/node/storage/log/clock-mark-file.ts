@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { crc32c } from '../../../core/base/index.ts';
 import type { Term } from '../../../core/raft/index.ts';
 import type { ClockMark } from '../../../core/replica/index.ts';
-import { syncFolder } from '../../platform/index.ts';
-import { fileMode, syncPath } from '../files/blocking-file.ts';
+import { privateMode, syncFolder } from '../../platform/index.ts';
+import { syncPath } from '../files/blocking-file.ts';
 
 export const clockMarkName = 'clock.mark';
 
@@ -61,7 +61,7 @@ export class ClockMarkFile {
     bytes.writeUInt32LE(crc32c(bytes, 0, checksumAt), checksumAt);
     try {
       const flag = constants.O_WRONLY | constants.O_CREAT;
-      writeFileSync(this.#path, bytes, { flag: flag as unknown as string, mode: fileMode });
+      writeFileSync(this.#path, bytes, { flag: flag as unknown as string, mode: privateMode });
     } catch {
       // The former mark may be ahead of the entries that follow.
       rmSync(this.#path, { force: true });

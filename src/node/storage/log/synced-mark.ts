@@ -20,9 +20,9 @@ import { writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32c } from '../../../core/base/index.ts';
-import { syncFolder } from '../../platform/index.ts';
+import { privateMode, syncFolder } from '../../platform/index.ts';
 import { dataRemoved } from '../data-errors.ts';
-import { BlockingFile, fileMode, type PlaceCheck } from '../files/blocking-file.ts';
+import { BlockingFile, type PlaceCheck } from '../files/blocking-file.ts';
 import { exists } from '../files/exists.ts';
 
 export const markName = 'synced.mark';
@@ -81,7 +81,7 @@ export class SyncedMark {
   constructor(location: string, storeMark: number) {
     const path = join(location, markName);
     if (!exists(path)) {
-      writeFileSync(path, '', { flag: 'a', mode: fileMode });
+      writeFileSync(path, '', { flag: 'a', mode: privateMode });
       syncFolder(location);
     }
     this.#file = new BlockingFile(path, 'r+');

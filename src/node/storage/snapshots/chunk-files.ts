@@ -7,8 +7,8 @@
 import { statSync, truncateSync, writeFileSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { deleteFile, syncFolder } from '../../platform/index.ts';
-import { BlockingFile, fileMode, type PlaceCheck } from '../files/blocking-file.ts';
+import { deleteFile, privateMode, syncFolder } from '../../platform/index.ts';
+import { BlockingFile, type PlaceCheck } from '../files/blocking-file.ts';
 import { exists } from '../files/exists.ts';
 import type { AppendChange } from '../files/faulty-disk.ts';
 import type { Slot } from '../leveldb/database.ts';
@@ -49,7 +49,7 @@ export class ChunkFiles {
     const file = this.#files[slot];
     if (position === chunkLengthBytes) {
       this.#checkPlace();
-      writeFileSync(file.path, '', { flag: 'a', mode: fileMode });
+      writeFileSync(file.path, '', { flag: 'a', mode: privateMode });
       syncFolder(this.#location);
     }
     const length = Buffer.alloc(chunkLengthBytes);

@@ -10,6 +10,7 @@ import {
   deleteAtExit,
   deleteFolder,
   folderForBrowser,
+  privateMode,
   usesXdgOpen,
 } from '../../../../node/platform/index.ts';
 
@@ -65,7 +66,7 @@ function writeRedirect(address: string): string {
 <title>leto-cluster</title>
 <a href="${address}">Open the page</a>
 `;
-  writeFileSync(file, html, { mode: 0o600 });
+  writeFileSync(file, html, { mode: privateMode });
   deleteAtExit(folder);
   // If this fails because the browser has the file open, it is deleted at exit instead.
   setTimeout(() => deleteFolder(folder).catch(() => {}), readingMsMax).unref();
