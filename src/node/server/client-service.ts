@@ -276,6 +276,11 @@ export class ClientService implements NodeContext, ConnectionHandlers {
     this.#options.observer.observe({ type: 'clientDisconnected', client: connection.client.id });
   }
 
+  /** Ends the requests that this node makes in its own name. Those of a client end with its connection. */
+  close(): void {
+    this.#router.scriptSharing.close();
+  }
+
   /** Serves a RESP client that the port has admitted and counted. */
   connect(socket: Socket): void {
     const id = this.counters.connectionsReceived;

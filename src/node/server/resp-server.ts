@@ -68,6 +68,7 @@ export class RespServer extends ClientPort {
   override async close(): Promise<void> {
     this.#isClosed = true;
     for (const socket of this.#sockets) socket.destroy();
+    this.#service.close();
     await super.close();
   }
 

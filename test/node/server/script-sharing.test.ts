@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { sha1 } from '../../../src/core/lua/index.ts';
 import { sharingWaitMsMax } from '../../../src/node/server/forward/script-sharing.ts';
 import { stopTime, watchTimers } from '../runtime/stopped-time.ts';
+import { FakeLeader } from './fake-leader.ts';
 import { startCluster, startElected } from './test-cluster.ts';
 
 const script = 'return(1)';
@@ -66,4 +67,16 @@ test('a local read is answered although the leader cannot commit its script', as
   timers.fire(sharingWaitMsMax);
   assert.equal(await client.value(), 1);
   await client.check([`eval_ro ${script} 0`, 1], [`evalsha_ro ${sha} 0`, 1]);
+});
+
+test('a node that stops gives up the script that it was sending to the leader', async (t) => {
+  stopTime(t);
+  const [leader, follower] = (await startElected(t, { settings: { reads: 'local' } })).nodes;
+  const silentLeader = await FakeLeader.start(t);
+  follower.service.addresses.set(leader.id, silentLeader.address);
+  (await follower.connect(t)).send(`eval_ro ${script} 0`);
+  await silentLeader.received(1);
+  await follower.stop();
+  await silentLeader.connections(0);
+  assert.deepEqual(silentLeader.commands, [`script load ${script}`]);
 });

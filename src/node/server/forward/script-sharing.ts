@@ -83,6 +83,12 @@ export class ScriptSharing implements UnsharedScripts {
     this.#bytes = 0;
   }
 
+  /** Gives up the scripts that are on their way to the leader, which a stopped node must not go on calling. */
+  close(): void {
+    this.clear();
+    this.#proxy?.close();
+  }
+
   /** Scripts reach the leader in order, so it is enough to wait for the latest. */
   #waitFor(shared: Promise<void>): void {
     const { promise, resolve } = Promise.withResolvers<void>();
