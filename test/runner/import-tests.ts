@@ -2,6 +2,7 @@
 
 import { after, test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { keepMockedTimersApart } from './mocked-timers.ts';
 import { trackHandles } from './open-handles.ts';
 import { endTitle, loadTitle, type Message, nextFileTitle } from './reporter.ts';
 
@@ -15,6 +16,7 @@ const { setImmediate, setTimeout } = globalThis;
 const exitMsMax = Number(process.env.TEST_EXIT_MS_MAX);
 let currentFile = 0;
 const openHandles = trackHandles(() => currentFile);
+keepMockedTimersApart();
 
 for (const [at, file] of process.argv.slice(2).entries()) {
   if (at > 0) await test(nextFileTitle, () => {});

@@ -182,6 +182,27 @@ test('a process that outlives its last test fails, and the report names what hol
   assert.match(output, /\n3 passed, 2 failed/);
 });
 
+test('a mocked timer of an earlier test that is cleared late does not cancel a timer of the running test', async (t) => {
+  const code = `const kinds = [['setTimeout', 'clearTimeout'], ['setInterval', 'clearInterval'], ['setImmediate', 'clearImmediate']];
+    for (const [set, clear] of kinds) {
+      let earlier;
+      test('leaves a timer', (t) => {
+        t.mock.timers.enable({ apis: [set] });
+        earlier = globalThis[set](() => {}, 10);
+      });
+      test('fires the timer that it has not cleared', (t) => {
+        t.mock.timers.enable({ apis: [set] });
+        const fired = [];
+        globalThis[set](() => fired.push('kept'), 10);
+        globalThis[clear](globalThis[set](() => fired.push('cleared'), 10));
+        globalThis[clear](earlier);
+        t.mock.timers.tick(10);
+        t.assert.deepEqual(fired, ['kept']);
+      });
+    }`;
+  assert.match(await runWithLimits(t, { 'e2e/a': code }, {}), /\n6 passed, 0 failed/);
+});
+
 test("the time that a file's last hook takes to clean up does not count against the process", async (t) => {
   const code = `import { after } from 'node:test';
     setInterval(() => {}, 1000);
