@@ -38,7 +38,7 @@ type Costs = Readonly<Record<'leader' | 'follower' | 'disk', number>>;
 /** The cost of one of those writes in each kind of thread. The bounds are close, so that small additions add up to a failure. */
 const crowded = {
   allocatedBytesMax: { leader: 3300, follower: 1400, disk: 170 },
-  functionCallsMax: { leader: 492, follower: 217, disk: 17 },
+  functionCallsMax: { leader: 488, follower: 214, disk: 16 },
 };
 /** V8 allocates more until it has optimized the code, which takes more writes on a busy machine. */
 const warmUpRoundsMax = 6;
@@ -48,6 +48,8 @@ const warmUpRoundsMax = 6;
  * status reports. It is subtracted from the counts, because a slower machine has more of them between two writes.
  */
 const idleHopsPerMsMax = 0.1;
+/** A similar allowance for function calls. A slower machine has more heartbeats, and splits the writes into more batches. */
+const callsPerMsMax: Costs = { leader: 25, follower: 15, disk: 4 };
 /** A similar allowance for a disk thread, which syncs the file `synced.mark` once a second. */
 const markSyncsPerMsMax = 1 / 1000;
 
@@ -195,7 +197,7 @@ describe('many clients that pipeline writes over many keys', () => {
   });
 
   test('the function calls per write stay within their budget in every thread', async () => {
-    const calls = await costsInCrowd('functionCalls', 10_000);
+    const calls = await costsInCrowd('functionCalls', 10_000, callsPerMsMax);
     assert.deepEqual(excessesOf(calls, crowded.functionCallsMax), []);
   });
 });
@@ -207,17 +209,30 @@ async function writeInCrowd(writes: number): Promise<void> {
   await connection.ask(['WAIT', '2', '0']);
 }
 
-/** Returns the count per write for the leader, and the highest of the followers and of the disk threads. */
-async function costsInCrowd(measurement: 'allocatedBytes' | 'functionCalls', writes: number) {
+/**
+ * Returns the count per write for the leader, and the highest of the followers and of the disk threads. `allowedPerMs` is
+ * subtracted for the time that the writes took.
+ */
+async function costsInCrowd(
+  measurement: 'allocatedBytes' | 'functionCalls',
+  writes: number,
+  allowedPerMs?: Costs,
+) {
   const end = await cluster.begin(measurement);
+  const startMs = performance.now();
   await writeInCrowd(writes);
+  const elapsedMs = performance.now() - startMs;
   const results = await end();
-  const highestOf = (threads: readonly string[]) =>
-    Math.max(...threads.map((name) => Number(results.get(name)))) / writes;
+  const costOf = (kind: keyof Costs, threads: readonly string[]) => {
+    const highest = Math.max(...threads.map((name) => Number(results.get(name))));
+    return (highest - elapsedMs * (allowedPerMs?.[kind] ?? 0)) / writes;
+  };
+  const followers = nodeIds.filter((id) => id !== cluster.leader);
+  const disks = nodeIds.map((id) => `${id}-disk`);
   const costs: Costs = {
-    leader: highestOf([cluster.leader]),
-    follower: highestOf(nodeIds.filter((id) => id !== cluster.leader)),
-    disk: highestOf(nodeIds.map((id) => `${id}-disk`)),
+    leader: costOf('leader', [cluster.leader]),
+    follower: costOf('follower', followers),
+    disk: costOf('disk', disks),
   };
   assert.ok(Math.min(...Object.values(costs)) > 1, `no ${measurement} were counted`);
   return costs;
