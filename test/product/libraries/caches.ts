@@ -4,8 +4,6 @@ import assert from 'node:assert/strict';
 import KeyvRedis from '@keyv/redis';
 import { createCache } from 'cache-manager';
 import { Keyv } from 'keyv';
-import KeyvRedis5 from 'keyv-redis5';
-import { Keyv as Keyv5 } from 'keyv5';
 import { createStorage } from 'unstorage';
 import redisDriver from 'unstorage/drivers/redis';
 import { atEnd, type CleanupScope } from '../../helpers/resources.ts';
@@ -47,10 +45,7 @@ export const keyv: Program = async (t, target) => {
 };
 
 export const cacheManager: Program = async (t, target) => {
-  // cache-manager is built on keyv 5, and takes no store of keyv 6.
-  const store = new Keyv5({ store: new KeyvRedis5(urlOf(target)), namespace: 'pages' });
-  atEnd(t, () => store.disconnect());
-  const cache = createCache({ stores: [store] });
+  const cache = createCache({ stores: [openKeyv(t, target, 'pages')] });
   let renderCount = 0;
   const page = () =>
     cache.wrap('home', async () => {
