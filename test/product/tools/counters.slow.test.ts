@@ -38,7 +38,7 @@ type Costs = Readonly<Record<'leader' | 'follower' | 'disk', number>>;
 /** The cost of one of those writes in each kind of thread. The bounds are close, so that small additions add up to a failure. */
 const crowded = {
   allocatedBytesMax: { leader: 3300, follower: 1400, disk: 170 },
-  functionCallsMax: { leader: 488, follower: 214, disk: 16 },
+  functionCallsMax: { leader: 488, follower: 214, disk: 14.4 },
 };
 /** V8 allocates more until it has optimized the code, which takes more writes on a busy machine. */
 const warmUpRoundsMax = 6;
