@@ -60,6 +60,11 @@ export const ErrorCode = {
    * disk, then restart the node.
    */
   LETO_DISK_FAILED: 'LETO_DISK_FAILED',
+  /**
+   * A test has not met the fault that it planned, or cannot be sure of it, so a pass would mean nothing. The message says
+   * how to correct the test.
+   */
+  LETO_FAULT_MISSED: 'LETO_FAULT_MISSED',
   /** A file that you named cannot be read. Check its path and its permissions. */
   LETO_FILE_UNREADABLE: 'LETO_FILE_UNREADABLE',
   /**
@@ -89,6 +94,11 @@ export const ErrorCode = {
   LETO_NO_SUCH_NODE: 'LETO_NO_SUCH_NODE',
   /** Another program is listening on this port. Choose another port, or let the cluster find free ones. */
   LETO_PORT_TAKEN: 'LETO_PORT_TAKEN',
+  /**
+   * A scenario of `explore` has failed. The message tells the first failure, and how to repeat only that run. The
+   * error's `failures` has them all.
+   */
+  LETO_SCENARIO_FAILED: 'LETO_SCENARIO_FAILED',
   /**
    * A node has stopped because its state differs from the majority's after the same log entries. Add a new
    * node, which fetches everything from the leader, then remove the one that stopped.

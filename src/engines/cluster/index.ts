@@ -9,7 +9,7 @@ export { createClusterData } from './data/new-cluster-data.ts';
 export { checkDescriptors } from './descriptor-need.ts';
 export type { ClusterEngine } from './engine.ts';
 export { LocalCluster } from './local-cluster.ts';
-export { connectToFaults } from './primary/fault-socket.ts';
+export { connectToRelay } from './primary/fault-socket.ts';
 export { connectToLeader, delay, findLeader } from './primary/leader-connection.ts';
 export {
   type Aim,

@@ -8,7 +8,6 @@ import {
   type AnswerTo,
   type ClusterEvent,
   type ClusterOptions,
-  type ClusterPlan,
   type ClusterView,
   checkQuestion,
   checkSupported,
@@ -34,7 +33,7 @@ import type { Departures } from './departures.ts';
 import { intentsToEndFaults } from './end-faults.ts';
 import type { ClusterEngine } from './engine.ts';
 import { JoinedThreads, ownThread } from './joined-threads.ts';
-import { PrimaryPort } from './primary/primary-port.ts';
+import { Relay } from './primary/relay.ts';
 import { startSentinelEngine } from './sentinel/sentinel-engine.ts';
 import { startSupervisor } from './supervisor.ts';
 import type { ClientSettings, DispatchedIntent, TestCluster } from './test-cluster.ts';
@@ -68,8 +67,10 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
   readonly #planner: Planner;
   readonly #intentListeners = new Listeners<[intent: Intent, given: Intent]>();
   readonly #beginListeners = new Listeners<[intent: Intent, given: Intent]>();
-  #plan: Pick<ClusterPlan, 'password' | 'tls' | 'follower' | 'speed' | 'preset'> = clusterDefaults;
-  #primaryPort: PrimaryPort | null = null;
+  #plan = planCluster({});
+  #threads = defaultThreads;
+  /** Null until the primary port or a test needs it. */
+  #relay: Relay | null = null;
   #closing: Promise<void> | null = null;
   #isForced = false;
 
@@ -91,16 +92,17 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
   ): Promise<LocalCluster> {
     const plan = planCluster(options);
     const all = { ...defaultThreads, ...threads };
-    const primaryPort = plan.primaryPort === null ? null : new PrimaryPort(all);
+    const relay = plan.primaryPort === null ? null : new Relay(all);
     let cluster: LocalCluster | undefined;
     try {
       cluster = new LocalCluster(await engineStarts[plan.engine](plan, all));
       cluster.#plan = plan;
-      cluster.#primaryPort = primaryPort;
-      await primaryPort?.open(cluster.board, plan, cluster.#engine.connectionMarks);
+      cluster.#threads = all;
+      cluster.#relay = relay;
+      await relay?.open(cluster.board, plan, cluster.#engine.connectionMarks);
       return cluster;
     } catch (error) {
-      await (cluster?.close({ force: true }) ?? primaryPort?.close());
+      await (cluster?.close({ force: true }) ?? relay?.close());
       throw error;
     }
   }
@@ -109,10 +111,13 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
     return this.#engine.board;
   }
 
-  get clientSettings(): ClientSettings {
+  /** Starts the relay if the cluster has none yet, because a test's clients and endpoints go through it. */
+  async clientSettings(): Promise<ClientSettings> {
+    this.board.checkOpen();
     const { password, tls, follower, preset } = this.#plan;
     const access = { ...(password && { password }), ...(tls && { tls }) };
-    const { faultAddress = null, followingPort = null } = this.#primaryPort ?? {};
+    this.#relay ??= new Relay(this.#threads);
+    const { faultAddress, followingPort } = await this.#relay.open(this.board, this.#plan);
     return { access, follower, faultAddress, followingPort, preset };
   }
 
@@ -199,7 +204,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
 
   async #settle(): Promise<void> {
     await this.#engine.settle?.();
-    if (!this.isClosed) await this.#primaryPort?.settle(this.board);
+    if (!this.isClosed) await this.#relay?.settle(this.board);
   }
 
   /** Ends all faults, whoever injected them, and restarts the dead nodes. */
@@ -208,6 +213,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
     if (this.view().faults.alignArmed) await this.#engine.carryOut({ type: 'disarm' });
     const speed = this.#plan.speed || clusterDefaults.speed;
     for (const intent of intentsToEndFaults(this.view(), speed)) await this.dispatch(intent);
+    await this.#relay?.healEndpoints();
     await this.#settle();
   }
 
@@ -226,7 +232,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
    */
   async drainClients(): Promise<void> {
     this.board.checkOpen();
-    await this.#primaryPort?.drain(this.board);
+    await this.#relay?.drain(this.board);
     await this.#engine.drainClients?.();
   }
 
@@ -327,7 +333,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
 
   async #close(): Promise<void> {
     this.#engine.board.close();
-    await this.#engine.close(this.#isForced).finally(() => this.#primaryPort?.close());
+    await this.#engine.close(this.#isForced).finally(() => this.#relay?.close());
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

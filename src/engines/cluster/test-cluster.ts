@@ -25,10 +25,9 @@ export interface DispatchedIntent {
 export interface ClientSettings {
   readonly access: ClientAccess;
   readonly follower: FollowerMode;
-  /** Null without a primary port. */
-  readonly faultAddress: FaultAddress | null;
-  /** The port through which `client()` connects, if it is not the primary port. */
-  readonly followingPort: number | null;
+  readonly faultAddress: FaultAddress;
+  /** The port of the relay through which `client()` connects. */
+  readonly followingPort: number;
   readonly preset: PresetName | null;
 }
 

@@ -32,7 +32,6 @@ import {
   type ClientSettings,
   ClusterVerbs,
   type ReplyFaults,
-  ReplyLoss,
   type TestCluster,
 } from '../../engines/cluster/index.ts';
 import { ClusterNode, type NodeOwner, withNodeIds } from './cluster-node.ts';
@@ -42,7 +41,7 @@ import { FollowingClients } from './following-client.ts';
 import { toLibraryError } from './library-words.ts';
 import { type LoseReplyOptions, loseReply, toAim } from './lost-replies.ts';
 import { closeCluster, keepAliveDuring, placeOfCaller, subscribe } from './open-clusters.ts';
-import { resetCluster, warnOfOtherUsers } from './reset.ts';
+import { resetCluster } from './reset.ts';
 
 const waitMsDefault = 30_000;
 
@@ -74,7 +73,6 @@ export class Cluster extends ClusterVerbs {
   readonly #owner: NodeOwner;
   /** Maps the result of a fault-injecting method to a function that undoes the fault, which `during` calls. */
   readonly #undos = new WeakMap<AffectedNodes, () => Promise<void>>();
-  #hasWarnedOfOtherUsers = false;
 
   /** @internal */
   constructor(
@@ -88,16 +86,7 @@ export class Cluster extends ClusterVerbs {
     this.#replyFaults = replyFaults;
     this.#assumesConsumer = preset === 'managed-redis';
     this.#faultWarnings = new FaultWarnings(cluster.board, access);
-    this.#clients = new FollowingClients(
-      cluster.board,
-      follower,
-      {
-        advertised: () => followingPort ?? (this.view().primaryPort || this.#leaderPort()),
-        relay: () => followingPort ?? this.view().primaryPort,
-      },
-      replyFaults instanceof ReplyLoss ? replyFaults : null,
-      this.#faultWarnings,
-    );
+    this.#clients = new FollowingClients(cluster.board, follower, followingPort);
     this.#owner = {
       verbs: this,
       statusOf: (id) => this.#statusOf(id),
@@ -215,10 +204,6 @@ export class Cluster extends ClusterVerbs {
   loseNextReply(options: LoseReplyOptions = {}): Promise<string[]> {
     const aim = toAim(options, this.#assumesConsumer);
     const { primaryPort } = this.view();
-    if (!primaryPort && !this.#clients.hasCreated)
-      throw badOption(
-        'no client could lose a reply; call client() first, or use startCluster({ primaryPort: 0 })',
-      );
     if (primaryPort && this.#access.tls && (aim.commands || aim.key !== null))
       throw badOption(
         'the primary port cannot read commands under TLS; leave out command and key, or tls',
@@ -361,16 +346,9 @@ export class Cluster extends ClusterVerbs {
     const given = toWaitOptions(options);
     checkOptionNames(given, ['timeoutMs']);
     this.#replyFaults.disarmAll();
-    void this.#checkOtherUsers();
     return perform(() =>
       resetCluster(this.#cluster, this.#access, given.timeoutMs ?? waitMsDefault),
     );
-  }
-
-  async #checkOtherUsers(): Promise<void> {
-    if ((await this.#cluster.countOtherUsers()) === 0 || this.#hasWarnedOfOtherUsers) return;
-    this.#hasWarnedOfOtherUsers = true;
-    warnOfOtherUsers(this.name);
   }
 
   /**

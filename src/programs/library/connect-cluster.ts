@@ -2,10 +2,9 @@
 
 import { LetoError } from '../../core/base/index.ts';
 import { checkName, checkOptionNames, defaultClusterName } from '../../core/control/index.ts';
-import { ConnectedCluster } from '../../engines/cluster/index.ts';
+import { ConnectedCluster, connectToRelay } from '../../engines/cluster/index.ts';
 import { Cluster } from './cluster.ts';
 import { toLibraryError } from './library-words.ts';
-import { replyFaultsOf } from './lost-replies.ts';
 import { keepAliveDuring } from './open-clusters.ts';
 import { checkOptions } from './options.ts';
 import { checkUnambiguous } from './shared-clusters.ts';
@@ -45,7 +44,12 @@ export async function connectCluster(options: ConnectOptions = {}): Promise<Clus
 async function connect(name: string): Promise<Cluster> {
   const cluster = await ConnectedCluster.connect(name);
   try {
-    return new Cluster(cluster, cluster.clientSettings, await replyFaultsOf(cluster));
+    const { board, clientSettings } = cluster;
+    return new Cluster(
+      cluster,
+      clientSettings,
+      await connectToRelay(board, clientSettings.faultAddress),
+    );
   } catch (error) {
     await cluster.close();
     throw error;

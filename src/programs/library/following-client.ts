@@ -8,8 +8,7 @@ import { createRequire } from 'node:module';
 import type { Redis, RedisOptions } from 'ioredis';
 import { badOption } from '../../core/base/index.ts';
 import { type FollowerMode, isSupported } from '../../core/control/index.ts';
-import { type Board, delay, type ReplyLoss } from '../../engines/cluster/index.ts';
-import type { FaultWarnings } from './fault-warnings.ts';
+import { type Board, delay } from '../../engines/cluster/index.ts';
 import { closedMessage, leaderConnector } from './leader-connector.ts';
 import {
   type Command,
@@ -47,37 +46,19 @@ const defaultOptions: RedisOptions = {
   reconnectOnError: resendIfRefused,
 };
 
-interface Ports {
-  /** Returns the best port for a client that connects by host and port. */
-  advertised(): number;
-  /** Returns the port of the relay that follows the leader, if the cluster has a primary port. */
-  relay(): number | null | undefined;
-}
-
 /** Makes the clients of one cluster. They end with it, and keep the process alive only to await a leader or a reply. */
 export class FollowingClients {
   readonly #board: Board;
   readonly #follower: FollowerMode;
-  readonly #ports: Ports;
-  readonly #replyLoss: ReplyLoss | null;
-  readonly #warnings: FaultWarnings;
-  hasCreated = false;
+  readonly #port: number;
   /** The clients that have subscribed at some time. */
   readonly #subscribers = new Set<Redis>();
 
-  /** `replyLoss` is null if the clients connect through the relay, which then loses the replies. */
-  constructor(
-    board: Board,
-    follower: FollowerMode,
-    ports: Ports,
-    replyLoss: ReplyLoss | null,
-    warnings: FaultWarnings,
-  ) {
-    this.#warnings = warnings;
+  /** `port` is the port of the relay whose connections close when the leader changes. */
+  constructor(board: Board, follower: FollowerMode, port: number) {
     this.#board = board;
     this.#follower = follower;
-    this.#ports = ports;
-    this.#replyLoss = replyLoss;
+    this.#port = port;
   }
 
   /** @throws {LetoError} LETO_BAD_OPTION when ioredis is not installed, or an option names an address */
@@ -85,21 +66,20 @@ export class FollowingClients {
     const address = addressOptions.find((name) => name in options);
     if (address)
       throw badOption(`client() finds the leader by itself; leave out the option ${address}`);
-    this.hasCreated = true;
     return this.#create({ ...defaultOptions, ...options });
   }
 
   #create(options: RedisOptions): Redis {
     const { default: Client, AbstractConnector } = loadIoredis();
-    const unanswered = new UnansweredCommands(() => client.stream, this.#replyLoss);
+    const unanswered = new UnansweredCommands(() => client.stream, null);
     let interval = Promise.resolve();
     const Connector = leaderConnector(AbstractConnector, this.#board, {
       beforeConnect: async () => {
         await Promise.all([interval, isSubscribed(client) || this.#untilResubscribed()]);
         interval = delay(reconnectIntervalMs);
       },
-      relayPort: this.#ports.relay,
-      onRelayed: (localPort) => this.#warnings.addOwnPort(localPort),
+      relayPort: () => this.#port,
+      onRelayed: () => {},
       onClose: (stream) => {
         // A client that was made from a copy of this one's options shares the connector.
         if (stream !== client.stream) return;
@@ -111,7 +91,7 @@ export class FollowingClients {
     const client: Redis = new Client({ ...options, Connector } as object);
     // Without this, the options would name the default port of Redis, where the user's own server may listen.
     Object.defineProperty(client.options, 'port', {
-      get: this.#ports.advertised,
+      get: () => this.#port,
       set() {},
       enumerable: true,
     });

@@ -5,12 +5,9 @@ import { badOption, LetoError } from '../../core/base/index.ts';
 import {
   type Aim,
   type Board,
-  type ClientSettings,
-  connectToFaults,
   type FaultEnd,
   fetchesItems,
   type ReplyFaults,
-  ReplyLoss,
 } from '../../engines/cluster/index.ts';
 import type { ArmedFault, FaultWarnings } from './fault-warnings.ts';
 import { awaitBeforeExit } from './open-clusters.ts';
@@ -50,21 +47,6 @@ const checks = {
   consumer: v.optional(v.boolean('true or false')),
 };
 const schema = v.strictObject(checks, 'an object');
-
-/**
- * Returns where a cluster's faults are armed: in the relay behind its primary port, through which `client()` then
- * connects too, or else here. They are disarmed when the cluster closes.
- */
-export async function replyFaultsOf(cluster: {
-  readonly board: Board;
-  readonly clientSettings: ClientSettings;
-}): Promise<ReplyFaults> {
-  const { board, clientSettings } = cluster;
-  const { faultAddress } = clientSettings;
-  const faults = faultAddress ? await connectToFaults(faultAddress) : new ReplyLoss();
-  board.onChange(() => board.isClosing && faults.close());
-  return faults;
-}
 
 /** With `assumesConsumer`, a command such as BRPOP implies `consumer`. @throws {LetoError} LETO_BAD_OPTION */
 export function toAim(options: LoseReplyOptions, assumesConsumer = false): Aim {

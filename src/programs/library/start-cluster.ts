@@ -5,10 +5,9 @@ import {
   isReadyBesideFailed,
   planCluster,
 } from '../../core/control/index.ts';
-import { LocalCluster } from '../../engines/cluster/index.ts';
+import { connectToRelay, LocalCluster } from '../../engines/cluster/index.ts';
 import { Cluster } from './cluster.ts';
 import { toLibraryError } from './library-words.ts';
-import { replyFaultsOf } from './lost-replies.ts';
 import { addOpenCluster, closeCluster, keepAliveDuring, placeOfCaller } from './open-clusters.ts';
 import { checkOptions, type StartOptions } from './options.ts';
 import { shareCluster } from './shared-clusters.ts';
@@ -48,10 +47,11 @@ export async function startCluster(options: StartOptions = {}): Promise<Cluster>
       await untilReady(cluster, given, signal);
       const override = findPasswordOverride(cluster.view().events);
       if (override !== null) process.emitWarning(override, 'LetoWarning');
-      const faults = await replyFaultsOf(cluster);
+      const settings = await cluster.clientSettings();
+      const faults = await connectToRelay(cluster.board, settings.faultAddress);
       const stop = () => void closeCluster(cluster, {}).catch(() => {});
       if (given.name !== undefined) await shareCluster(cluster, stop);
-      return new Cluster(cluster, cluster.clientSettings, faults);
+      return new Cluster(cluster, settings, faults);
     });
   } catch (error) {
     throw toLibraryError(error);

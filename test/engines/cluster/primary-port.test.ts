@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type NodeId, type NodeView, planCluster } from '../../../src/core/control/index.ts';
 import { Board } from '../../../src/engines/cluster/index.ts';
-import { PrimaryPort } from '../../../src/engines/cluster/primary/primary-port.ts';
+import { Relay } from '../../../src/engines/cluster/primary/relay.ts';
 import type { Threads } from '../../../src/engines/cluster/threads/threads.ts';
 import { ClientConnection } from '../../../src/node/client/index.ts';
 import { clusterView, nodeView } from '../../core/control/fixtures.ts';
@@ -20,7 +20,7 @@ test('the primary port moves its clients to each new leader, and refuses them on
   ];
   const board = new Board({ ...clusterView(), nodes });
   const relay = new URL('../../../dist/app/relay/relay.cjs', import.meta.url);
-  const primary = endWithTest(t, new PrimaryPort(stub<Threads>({ relay })));
+  const primary = endWithTest(t, new Relay(stub<Threads>({ relay })));
   const port = await reservePorts(1);
   await primary.open(board, planCluster({ primaryPort: port }));
   const dial = () => endWithTest(t, ClientConnection.open({ host: '127.0.0.1', port }, 60_000));

@@ -15,6 +15,7 @@ import { createInterface } from 'node:readline';
 import { LetoError } from '../../../core/base/index.ts';
 import { listen } from '../../../node/platform/index.ts';
 import { loopback } from '../threads/node-settings.ts';
+import type { Board } from '../watch/board.ts';
 import type { Aim, FaultEnd, ReplyFaults, ReplyLoss } from './reply-loss.ts';
 
 export interface FaultAddress {
@@ -54,7 +55,10 @@ function answerRequests(socket: Socket, loss: ReplyLoss): void {
 }
 
 /** The connection does not keep the process alive. @throws {LetoError} LETO_CLUSTER_GONE */
-export async function connectToFaults({ port, token }: FaultAddress): Promise<ReplyFaults> {
+export async function connectToRelay(
+  board: Board,
+  { port, token }: FaultAddress,
+): Promise<ReplyFaults> {
   const socket = connect({ host: loopback, port, noDelay: true }).on('error', () => {});
   const armed = new Map<number, (end: FaultEnd) => void>();
   let lastId = 0;
@@ -69,6 +73,7 @@ export async function connectToFaults({ port, token }: FaultAddress): Promise<Re
   await Promise.race([once(socket, 'data'), once(socket, 'close')]).catch(() => {});
   if (socket.destroyed) throw new LetoError('LETO_CLUSTER_GONE', 'the primary port has closed');
   socket.unref();
+  board.onChange(() => board.isClosing && socket.destroy());
   return {
     arm(aim) {
       if (socket.destroyed) return Promise.resolve({ hit: 'closed' });

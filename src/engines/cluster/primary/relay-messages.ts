@@ -7,7 +7,8 @@ import type { FaultAddress } from './fault-socket.ts';
 export type RelayOrder =
   | {
       readonly type: 'open';
-      readonly port: number;
+      /** The primary port, if the cluster has one. */
+      readonly port: number | null;
       readonly view: ClusterView;
       /** With the nodes' shared memory, the relay finds a new leader while the main thread is blocked. */
       readonly rows: RowsMemory;
@@ -18,6 +19,8 @@ export type RelayOrder =
     }
   /** Answered once the port accepts or refuses connections, as the states of these nodes demand. */
   | { readonly type: 'nodes'; readonly nodes: readonly NodeView[] }
+  /** Ends the faults of all endpoints. */
+  | { readonly type: 'heal' }
   /** See `RelayServer.drain`. */
   | { readonly type: 'drain' };
 
@@ -26,12 +29,14 @@ export interface ToRelay {
   readonly order: RelayOrder;
 }
 
+export interface OpenedRelay {
+  readonly port: number | null;
+  readonly followingPort: number;
+  readonly faultAddress: FaultAddress;
+}
+
 export interface FromRelay {
   readonly number: number;
-  readonly opened?: {
-    readonly port: number;
-    readonly followingPort: number | null;
-    readonly faults: FaultAddress;
-  };
+  readonly opened?: OpenedRelay;
   readonly error?: ErrorData;
 }

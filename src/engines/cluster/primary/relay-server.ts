@@ -62,8 +62,7 @@ export class RelayServer {
   }
 
   /** Opens a second port, whose connections close when the leader changes. Returns null if the first one's do. */
-  async openFollowingPort(): Promise<number | null> {
-    if (!this.#kept) return null;
+  async openFollowingPort(): Promise<number> {
     const server = this.#createServer((node) => connectToLeader(this.#board, node, {}));
     return this.#listen(server, 0);
   }

@@ -25,9 +25,9 @@ async function carryOut(order: RelayOrder): Promise<Pick<FromRelay, 'opened'>> {
   const marks = order.marks ? new ConnectionMarks(order.marks) : null;
   const kept = order.keepConnections ? new KeptConnections(board, marks) : null;
   server = new RelayServer(board, loss, order.masterName, kept);
-  const port = await server.open(order.port);
+  const port = order.port === null ? null : await server.open(order.port);
   const followingPort = await server.openFollowingPort();
-  return { opened: { port, followingPort, faults: await serveFaults(loss) } };
+  return { opened: { port, followingPort, faultAddress: await serveFaults(loss) } };
 }
 
 parent.on('message', ({ number, order }: ToRelay) => {

@@ -31,12 +31,13 @@ export function answerLibraryRequests(
   const undos = new Map<number, () => Promise<void>>();
   let faultCount = 0;
   let thread = '';
-  answer(methods().join, (cluster, joiner) => {
+  answer(methods().join, async (cluster, joiner) => {
     thread = joiner.thread;
     cluster.joinedThreads.add(connection, thread);
     connection.onDispose(() => cluster.joinedThreads.delete(connection));
+    const clientSettings = await cluster.clientSettings();
     feed.collectChanges(cluster);
-    const { dataDir, isTemporary, clientSettings } = cluster;
+    const { dataDir, isTemporary } = cluster;
     return { view: cluster.view(), nowMs: cluster.nowMs(), dataDir, isTemporary, clientSettings };
   });
   answer(methods().countOtherUsers, (cluster) => cluster.joinedThreads.countBeside(thread));

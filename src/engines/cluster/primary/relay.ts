@@ -16,19 +16,15 @@ import { threadOptions } from '../threads/node-options.ts';
 import { PendingRequests } from '../threads/pending-requests.ts';
 import type { Threads } from '../threads/threads.ts';
 import type { Board } from '../watch/board.ts';
-import type { FaultAddress } from './fault-socket.ts';
 import { shortcutTo } from './leader-connection.ts';
-import type { FromRelay, RelayOrder, ToRelay } from './relay-messages.ts';
+import type { FromRelay, OpenedRelay, RelayOrder, ToRelay } from './relay-messages.ts';
 
-export class PrimaryPort {
-  /** Where `connectToFaults` reaches the relay. Null until the port is open. */
-  faultAddress: FaultAddress | null = null;
-  /** With `keepConnections`, a second port of the relay, whose connections still follow the leader. Otherwise null. */
-  followingPort: number | null = null;
+export class Relay {
   readonly #worker: Worker;
   readonly #requests = new PendingRequests<FromRelay>();
   /** Why the thread has ended. Null while it runs. */
   #ending: string | null = null;
+  #opened: Promise<OpenedRelay> | undefined;
   #sentRoutes = '';
   #lastUpdate: Promise<unknown> = Promise.resolve();
 
@@ -46,10 +42,17 @@ export class PrimaryPort {
     if (letProcessEnd) this.#worker.unref();
   }
 
-  /** Listens, and shows the port in the view. @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION */
-  async open(board: Board, plan: ClusterPlan, marks?: ConnectionMarks): Promise<void> {
-    const { primaryPort, masterName, keepConnections } = plan;
-    const port = assertPresent(primaryPort, 'only a cluster with a primary port has a relay');
+  /**
+   * Listens, unless it does already, and shows the primary port in the view.
+   * @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION
+   */
+  open(board: Board, plan: ClusterPlan, marks?: ConnectionMarks): Promise<OpenedRelay> {
+    this.#opened ??= this.#open(board, plan, marks);
+    return this.#opened;
+  }
+
+  async #open(board: Board, plan: ClusterPlan, marks?: ConnectionMarks): Promise<OpenedRelay> {
+    const { primaryPort: port, masterName, keepConnections } = plan;
     const { view, rowsMemory: rows } = board;
     if (
       keepConnections &&
@@ -62,11 +65,10 @@ export class PrimaryPort {
     const order = { port, view, rows, masterName: masterName ?? usualMasterName, keepConnections };
     const answer = await this.#order({ type: 'open', ...order, marks: marks?.memory });
     const opened = assertPresent(answer.opened, 'the relay says where it listens');
-    this.faultAddress = opened.faults;
-    this.followingPort = opened.followingPort;
-    board.showPrimaryPort(opened.port);
+    if (opened.port !== null) board.showPrimaryPort(opened.port);
     board.onChange(() => this.#update(board));
     await this.settle(board);
+    return opened;
   }
 
   /**
@@ -82,6 +84,10 @@ export class PrimaryPort {
   async drain(board: Board): Promise<void> {
     await this.settle(board);
     await this.#order({ type: 'drain' });
+  }
+
+  async healEndpoints(): Promise<void> {
+    await this.#order({ type: 'heal' });
   }
 
   async close(): Promise<void> {
