@@ -9,18 +9,21 @@ export { createClusterData } from './data/new-cluster-data.ts';
 export { checkDescriptors } from './descriptor-need.ts';
 export type { ClusterEngine } from './engine.ts';
 export { LocalCluster } from './local-cluster.ts';
-export { connectToRelay } from './primary/fault-socket.ts';
+export { fitsPattern, widenPattern } from './primary/command-text.ts';
+export {
+  type CommandRecording,
+  recordedCommandsMax,
+  type SeenCommand,
+  type Trap,
+} from './primary/command-watch.ts';
+export { type CallRelay, connectToRelay } from './primary/fault-socket.ts';
 export { connectToLeader, delay, findLeader } from './primary/leader-connection.ts';
 export {
   type Aim,
   type FaultEnd,
   fetchesItems,
+  isPreparation,
   namesBlockingCommand,
-  type Outcome,
-  type ReplyFaults,
-  ReplyLoss,
-  type ReportHit,
-  type Verdict,
 } from './primary/reply-loss.ts';
 export { ConnectedCluster } from './socket/connected-cluster.ts';
 export { ControlClient } from './socket/control-client.ts';

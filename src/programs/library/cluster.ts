@@ -29,17 +29,21 @@ import {
 } from '../../core/control/index.ts';
 import {
   type AffectedNodes,
+  type CallRelay,
   type ClientSettings,
   ClusterVerbs,
-  type ReplyFaults,
   type TestCluster,
 } from '../../engines/cluster/index.ts';
 import { ClusterNode, type NodeOwner, withNodeIds } from './cluster-node.ts';
+import { Endpoint } from './endpoint.ts';
 import { eventStream } from './event-stream.ts';
-import { FaultWarnings } from './fault-warnings.ts';
+import type { ExploreResult } from './explore/exploration.ts';
+import type { ExploreOptions } from './explore/explore-options.ts';
+import { Explorer } from './explore/explorer.ts';
+import type { ExploreContext } from './explore/scenario-run.ts';
 import { FollowingClients } from './following-client.ts';
 import { toLibraryError } from './library-words.ts';
-import { type LoseReplyOptions, loseReply, toAim } from './lost-replies.ts';
+import { type LoseReplyOptions, LostReplies } from './lost-replies.ts';
 import { closeCluster, keepAliveDuring, placeOfCaller, subscribe } from './open-clusters.ts';
 import { resetCluster } from './reset.ts';
 
@@ -65,9 +69,9 @@ export type ViewChange = Telemetry;
  */
 export class Cluster extends ClusterVerbs {
   readonly #cluster: TestCluster;
-  readonly #replyFaults: ReplyFaults;
-  readonly #assumesConsumer: boolean;
-  readonly #faultWarnings: FaultWarnings;
+  readonly #callRelay: CallRelay;
+  readonly #lostReplies: LostReplies;
+  readonly #explorer: Explorer;
   readonly #access: ClientAccess;
   readonly #clients: FollowingClients;
   readonly #owner: NodeOwner;
@@ -75,17 +79,20 @@ export class Cluster extends ClusterVerbs {
   readonly #undos = new WeakMap<AffectedNodes, () => Promise<void>>();
 
   /** @internal */
-  constructor(
-    cluster: TestCluster,
-    { access, follower, followingPort, preset }: ClientSettings,
-    replyFaults: ReplyFaults,
-  ) {
+  constructor(cluster: TestCluster, settings: ClientSettings, callRelay: CallRelay) {
     super();
+    const { access, follower, followingPort } = settings;
     this.#cluster = cluster;
     this.#access = access;
-    this.#replyFaults = replyFaults;
-    this.#assumesConsumer = preset === 'managed-redis';
-    this.#faultWarnings = new FaultWarnings(cluster.board, access);
+    this.#callRelay = callRelay;
+    this.#lostReplies = new LostReplies(cluster.board, settings, callRelay);
+    this.#explorer = new Explorer({
+      verbs: this,
+      callRelay,
+      reset: () => this.#reset(),
+      waitForReady: () => this.waitForReady(),
+      urlOf: (port) => this.#urlOf(port),
+    });
     this.#clients = new FollowingClients(cluster.board, follower, followingPort);
     this.#owner = {
       verbs: this,
@@ -160,9 +167,9 @@ export class Cluster extends ClusterVerbs {
   }
 
   /**
-   * One URL that follows the leader. Its connections close when the leader changes, which spares a client the READONLY
-   * of a managed Redis. With the option `keepConnections` or the preset `managed-redis`, they stay where they are.
-   * @throws {LetoError} LETO_BAD_OPTION without the option `primaryPort`
+   * The URL for your application. Like the address of a managed Redis, it leads each new connection to the leader, and
+   * leaves open connections on a former leader. With `keepConnections: false`, they close when the leader changes.
+   * @throws {LetoError} LETO_BAD_OPTION for a cluster of `leto-cluster up` without a primary port
    * @example const client = new Redis(cluster.primaryUrl);
    */
   get primaryUrl(): string {
@@ -170,46 +177,72 @@ export class Cluster extends ClusterVerbs {
   }
 
   /**
-   * Lets the next command of `client()` or through `primaryUrl` take effect, and then closes its connection instead of
-   * answering. A command that gets an error, or whose transaction is aborted, does not count. Nor does one that only
-   * sets up or checks a connection, such as HELLO or PING, unless `command` names it.
+   * Opens another address like `primaryUrl`, with faults of its own. Give one to each instance of your application, to
+   * cut off one of them while the others go on. It stays open until this cluster object is closed.
+   * @throws {LetoError} LETO_CLUSTER_GONE
+   * @example const endpoint = await cluster.endpoint();
+   * const client = new Redis(endpoint.url);
+   * await endpoint.cut();
+   */
+  endpoint(): Promise<Endpoint>;
+  async endpoint(...extra: unknown[]): Promise<Endpoint> {
+    if (extra.length > 0) throw badOption('endpoint() takes no options');
+    const port = await perform(() => this.#callRelay('openEndpoint', false));
+    return new Endpoint(this.#urlOf(port), port, this.#callRelay, this.#lostReplies);
+  }
+
+  /**
+   * Tries every fault at every command of one operation. It runs `scenario` once without a fault, and records the commands
+   * that reach `url` during `underFaults`. Then it runs it once for each of those commands and each fault. A `reset()`
+   * comes before every run, so the scenario must start the application and write its data itself.
+   *
+   * A run fails if the scenario throws, or if the operation never settles. The promise then rejects with an
+   * `ExploreError`, after all runs. A call of `reset()`, `close()` or `explore()` ends an exploration that is running.
+   * @throws {LetoError} LETO_SCENARIO_FAILED, LETO_FAULT_MISSED when no command has reached `url`, LETO_BAD_OPTION when
+   * it would need more than `maxRuns`, and what `reset()` throws
+   * @example await cluster.explore(async ({ url, underFaults }) => {
+   *   const client = new Redis(url).on('error', () => {});
+   *   await underFaults(() => client.sadd('paid', 'order-1'));
+   *   const count = await client.scard('paid').finally(() => client.disconnect());
+   *   if (count > 1) throw new Error('paid twice');
+   * });
+   */
+  explore(
+    scenario: (context: ExploreContext) => unknown,
+    options: ExploreOptions = {},
+  ): Promise<ExploreResult> {
+    return keepAliveDuring(() =>
+      this.#explorer.explore(scenario, options, this.view().nodes.length),
+    );
+  }
+
+  /**
+   * Lets the next command through `primaryUrl`, an endpoint or `client()` take effect, and then closes its connection
+   * instead of answering. A command that gets an error, or whose transaction is aborted, does not count. Nor does one that
+   * only sets up or checks a connection, such as HELLO or PING, unless `command` names it.
    *
    * Resolves with the name and the arguments of the command that was hit, so await it only after sending that command.
    * It resolves before the client has retried, so also await your application's operation before you check its effect.
-   * It rejects if the cluster is reset or closed first, and may be ignored.
    *
    * If the command is part of a pipeline or transaction, the remaining commands also take effect, and their replies are
    * lost too. The replies to earlier commands in the pipeline may be lost as well.
    *
-   * If the cluster has no primary port, call `cluster.client()` before `cluster.loseNextReply()`, and use the same
-   * `cluster` object for both calls.
-   *
-   * With TLS, the primary port cannot read the commands that it relays, so you cannot pass `command` or `key`. The
-   * reply that is lost is then the reply to the next command on any connection that is already open.
-   *
-   * This method prints a warning in these cases, in which your test has probably not met its fault:
+   * The promise rejects in these cases, in which your test has not met its fault. If you have not awaited it, the next
+   * `reset()` or `close()` rejects in its place.
    * - The cluster has no command of that name.
-   * - The cluster was reset or closed before a reply was lost. The promise then rejects.
-   * - A fault without `command` hit a read, or it hit a client from `cluster.client()` although the cluster has a
-   *   primary port.
-   * - A fault without `consumer` names a blocking command, and one that was already waiting got its item.
+   * - The cluster was reset or closed before a reply was lost. That call then rejects too.
+   * - A fault without `command` hit a read, or a client from `cluster.client()`.
+   * - A fault with `consumer: false` names a blocking command, and one that was already waiting got its item.
    * - The fault hit a pop that found no item, or a conditional write such as `SET NX` that was refused. A script or
-   *   another command that happens to change nothing causes no warning.
-   * @throws {LetoError} LETO_BAD_OPTION when there is neither a `client()` nor a primary port, or when the fault is
-   * aimed and the primary port has TLS
-   * @example const lost = cluster.loseNextReply({ command: 'incr', key: 'visits' });
-   * await cluster.client().incr('visits');
+   *   another command that happens to change nothing counts as a hit.
+   * @throws {LetoError} LETO_BAD_OPTION, LETO_FAULT_MISSED
+   * @example const client = new Redis(cluster.primaryUrl);
+   * const lost = cluster.loseNextReply({ command: 'incr', key: 'visits' });
+   * console.log(await client.incr('visits')); // 2, because ioredis has sent it again
    * console.log(await lost); // [ 'incr', 'visits' ]
    */
   loseNextReply(options: LoseReplyOptions = {}): Promise<string[]> {
-    const aim = toAim(options, this.#assumesConsumer);
-    const { primaryPort } = this.view();
-    if (primaryPort && this.#access.tls && (aim.commands || aim.key !== null))
-      throw badOption(
-        'the primary port cannot read commands under TLS; leave out command and key, or tls',
-      );
-    const fault = { aim, place: placeOfCaller(this.loseNextReply) };
-    return loseReply(this.#replyFaults, this.#cluster.board, fault, this.#faultWarnings);
+    return this.#lostReplies.arm(options, placeOfCaller(this.loseNextReply));
   }
 
   /**
@@ -345,10 +378,8 @@ export class Cluster extends ClusterVerbs {
   async reset(options: WaitOptions | number = {}): Promise<void> {
     const given = toWaitOptions(options);
     checkOptionNames(given, ['timeoutMs']);
-    this.#replyFaults.disarmAll();
-    return perform(() =>
-      resetCluster(this.#cluster, this.#access, given.timeoutMs ?? waitMsDefault),
-    );
+    await this.#explorer.stop('reset');
+    return this.#reset(given.timeoutMs);
   }
 
   /**
@@ -430,10 +461,13 @@ export class Cluster extends ClusterVerbs {
   /**
    * Stops all nodes and deletes temporary data. With `force` it kills the nodes instead. After `connectCluster` it
    * only disconnects. It is safe to call more than once.
+   * @throws {LetoError} LETO_FAULT_MISSED, once it has closed, if a `loseNextReply()` has missed
    * @example t.after(() => cluster.close());
    */
-  close(options: { readonly force?: boolean } = {}): Promise<void> {
-    return closeCluster(this.#cluster, options);
+  async close(options: { readonly force?: boolean } = {}): Promise<void> {
+    const stopped = this.#explorer.stop('close');
+    if (stopped) await stopped;
+    return this.#lostReplies.endBefore('closed', () => closeCluster(this.#cluster, options));
   }
 
   /**
@@ -442,6 +476,12 @@ export class Cluster extends ClusterVerbs {
    */
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
+  }
+
+  #reset(timeoutMs = waitMsDefault): Promise<void> {
+    return this.#lostReplies.endBefore('reset', () =>
+      perform(() => resetCluster(this.#cluster, this.#access, timeoutMs)),
+    );
   }
 
   /** Also finds a node that was stopped because it left the cluster. */
@@ -459,7 +499,9 @@ export class Cluster extends ClusterVerbs {
   #primaryPort(): number {
     const { primaryPort } = this.view();
     if (primaryPort) return primaryPort;
-    throw badOption('the primary port is off; use startCluster({ primaryPort: 0 })');
+    throw badOption(
+      'the primary port is off; start the cluster with --primary-port, or use endpoint()',
+    );
   }
 
   /** While there is no leader, returns the port of the first running node. */

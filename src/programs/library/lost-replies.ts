@@ -5,12 +5,13 @@ import { badOption, LetoError } from '../../core/base/index.ts';
 import {
   type Aim,
   type Board,
+  type CallRelay,
+  type ClientSettings,
   type FaultEnd,
   fetchesItems,
-  type ReplyFaults,
 } from '../../engines/cluster/index.ts';
-import type { ArmedFault, FaultWarnings } from './fault-warnings.ts';
-import { awaitBeforeExit } from './open-clusters.ts';
+import { MissedFaults } from './missed-faults.ts';
+import { awaitBeforeExit, failAtExit, keepAliveDuring } from './open-clusters.ts';
 import { optionComplaint } from './option-checks.ts';
 
 /** Which command loses its reply. It must fit all the options that you give. */
@@ -28,7 +29,7 @@ export interface LoseReplyOptions {
    * Loses the next item that `command` fetches: a blocking command such as BRPOP is hit even if it is already waiting,
    * and a reply that is null, an empty list or a stream without entries passes. It needs `command`.
    *
-   * With the preset `managed-redis`, it is true by default for blocking commands, pops and reads of streams. It is not for
+   * It is true by default for blocking commands, pops and reads of streams. It is not for
    * scripts, because a script that writes may well return null.
    */
   readonly consumer?: boolean;
@@ -48,37 +49,99 @@ const checks = {
 };
 const schema = v.strictObject(checks, 'an object');
 
-/** With `assumesConsumer`, a command such as BRPOP implies `consumer`. @throws {LetoError} LETO_BAD_OPTION */
-export function toAim(options: LoseReplyOptions, assumesConsumer = false): Aim {
+/** @throws {LetoError} LETO_BAD_OPTION */
+function toAim(options: LoseReplyOptions): Aim {
   const result = v.safeParse(schema, options);
   if (!result.success) throw badOption(optionComplaint(result.issues[0], Object.keys(checks)));
   const { command, key = null, consumer } = result.output;
   if (consumer && command === undefined)
     throw badOption("consumer needs command, as in { command: 'brpop', consumer: true }");
   const commands = command === undefined ? null : [command].flat().map((one) => one.toLowerCase());
-  const isImplied = assumesConsumer && (commands?.every(fetchesItems) ?? false);
+  const isImplied = commands?.every(fetchesItems) ?? false;
   return { commands, key, consumer: consumer ?? isImplied };
 }
 
-/** Arms a fault. The promise may be ignored, even if it rejects. */
-export function loseReply(
-  faults: ReplyFaults,
-  board: Board,
-  fault: ArmedFault,
-  warnings: FaultWarnings,
-): Promise<string[]> {
-  const { aim } = fault;
-  const armed = board.isClosing ? Promise.resolve({ hit: 'closed' } as const) : faults.arm(aim);
-  const lost = awaitBeforeExit<FaultEnd>(armed, hitMsMax).then((end) => {
-    const { hit } = end;
-    void warnings.checkEnd(fault, end);
-    if (Array.isArray(hit)) return hit;
-    const name = aim.commands?.join(' or ') ?? 'command';
-    const key = aim.key === null ? '' : ` on the key ${JSON.stringify(aim.key)}`;
-    const message = `no reply was lost: no ${name}${key} took effect before the cluster was ${hit}`;
-    throw new LetoError(hit === 'reset' ? 'LETO_NODE_STATE' : 'LETO_CLUSTER_GONE', message);
-  });
-  lost.catch(() => {});
-  void warnings.checkNames(fault);
-  return lost;
+/** Knows whether anybody waits for it, and so sees its rejection. */
+class WatchedPromise<T> extends Promise<T> {
+  static override readonly [Symbol.species] = Promise;
+  isWatched = false;
+
+  // biome-ignore lint/suspicious/noThenProperty: it is a promise.
+  override then: Promise<T>['then'] = (...handlers) => {
+    this.isWatched = true;
+    return super.then(...handlers);
+  };
+}
+
+interface ArmedFault {
+  /** Resolves once it is known whether the fault has hit what it should. */
+  readonly judged: Promise<unknown>;
+  /** Returns the error for a miss that the test has not seen. */
+  unseenMiss(): LetoError | null;
+  forget(): void;
+}
+
+/** The faults that were armed through one cluster object. Their promises may be ignored, and a miss still fails the test. */
+export class LostReplies {
+  readonly #callRelay: CallRelay;
+  readonly #misses: MissedFaults;
+  /** The faults that have not hit yet, or have missed. */
+  readonly #faults = new Set<ArmedFault>();
+
+  constructor(board: Board, settings: ClientSettings, callRelay: CallRelay) {
+    this.#callRelay = callRelay;
+    this.#misses = new MissedFaults(board, settings);
+  }
+
+  /** `place` is where the user's code has called, because a miss may show only in a later hook. */
+  arm(options: LoseReplyOptions, place: string, port?: number): Promise<string[]> {
+    const aim = { ...toAim(options), ...(port && { port }) };
+    const toError = (problem: string) =>
+      new LetoError('LETO_FAULT_MISSED', `loseNextReply() at ${place} ${problem}`);
+    const armed = this.#callRelay('loseReply', aim).catch((): FaultEnd => ({ hit: 'closed' }));
+    const ended = awaitBeforeExit(armed, hitMsMax);
+    const lost = WatchedPromise.withResolvers<string[]>();
+    const promise = lost.promise as WatchedPromise<string[]>;
+    Promise.prototype.then.call(promise, null, () => {});
+    let miss = toError('lost no reply before the process ended');
+    let isSeen = () => false;
+    const judge = async () => {
+      const wrongName = await this.#misses.checkNames(aim);
+      const end = wrongName === null ? await ended : null;
+      const problem = end ? await this.#misses.checkEnd(aim, end) : wrongName;
+      if (problem === null) {
+        fault.forget();
+        return lost.resolve(end?.hit as string[]);
+      }
+      miss = toError(problem);
+      // Whoever still waits for a fault at a reset has been given up by the test runner, which would not show this error.
+      if (typeof end?.hit !== 'string') isSeen = () => promise.isWatched;
+      lost.reject(miss);
+    };
+    const unseenMiss = () => (isSeen() ? null : miss);
+    const stopWatchingExit = failAtExit(unseenMiss);
+    const forget = () => {
+      this.#faults.delete(fault);
+      stopWatchingExit();
+    };
+    const fault: ArmedFault = { judged: judge(), unseenMiss, forget };
+    this.#faults.add(fault);
+    return promise;
+  }
+
+  /**
+   * Disarms the faults, and then does `work`.
+   * @throws {LetoError} LETO_FAULT_MISSED, after `work`, if a fault has missed and the test has not seen that
+   */
+  async endBefore(why: 'reset' | 'closed', work: () => Promise<void>): Promise<void> {
+    const faults = [...this.#faults];
+    // A cluster that is gone has no faults.
+    const disarmed = this.#callRelay('disarm', why).catch(() => {});
+    if (faults.length > 0)
+      await keepAliveDuring(() => Promise.all([disarmed, ...faults.map(({ judged }) => judged)]));
+    const [miss] = faults.flatMap((fault) => (this.#faults.has(fault) && fault.unseenMiss()) || []);
+    for (const fault of faults) fault.forget();
+    await work();
+    if (miss) throw miss;
+  }
 }

@@ -7,13 +7,14 @@ import { isEndOfCluster, nodesMax } from '../../core/control/index.ts';
 import type { TestCluster } from '../../engines/cluster/index.ts';
 import { unshareCluster } from './shared-clusters.ts';
 
-/** Each node has a thread and at most one for its disk, and the primary port has one. */
+/** Each node has a thread and at most one for its disk, and the relay has one. */
 const threadsMax = 2 * nodesMax + 1;
 
 /** The clusters, each with the place in the user's code where it was started. */
 const open = new Map<TestCluster, string>();
 /** Each starts a timer that postpones the exit. */
 const lastWaits = new Set<() => void>();
+const lastChecks = new Set<() => Error | null>();
 
 /** Registers an open cluster. `place` is the source location that started it, from `placeOfCaller`. */
 export function addOpenCluster(cluster: TestCluster, place: string): void {
@@ -56,6 +57,22 @@ export function awaitBeforeExit<T>(work: Promise<T>, ms: number): Promise<T> {
     lastWaits.delete(wait);
     watchExit();
   });
+}
+
+/** Until the returned function is called, the process fails when it exits, if `findError` then returns an error. */
+export function failAtExit(findError: () => Error | null): () => void {
+  if (lastChecks.size === 0) process.on('exit', checkAtExit);
+  lastChecks.add(findError);
+  return () => {
+    if (lastChecks.delete(findError) && lastChecks.size === 0) process.off('exit', checkAtExit);
+  };
+}
+
+function checkAtExit(): void {
+  for (const error of [...lastChecks].flatMap((findError) => findError() ?? [])) {
+    process.stderr.write(`leto-cluster: ${error.message}\n`);
+    process.exitCode ||= 1;
+  }
 }
 
 function watchExit(): void {

@@ -48,7 +48,7 @@ export const groups = {
   },
   engines: {
     recording: ['base', 'control'],
-    cluster: ['base', 'kv', 'control', 'platform', 'resp', 'client', 'recording'],
+    cluster: ['base', 'kv', 'control', 'platform', 'resp', 'client', 'transport', 'recording'],
     keeper: ['base', 'control', 'platform', 'client'],
     remote: ['base', 'control', 'client', 'cluster'],
     world: ['base', 'raft', 'kv', 'control', 'replica', 'telemetry'],

@@ -1,22 +1,23 @@
 /**
- * The loopback socket through which tests arm faults in the relay's thread, from this process or another. It carries
- * lines of JSON. The control socket would not do: `loseNextReply()` cannot wait for an answer, so its message must be
- * written at once, and to a thread that the test cannot block.
+ * The loopback socket through which tests call the relay's thread, from this process or another. It carries lines of
+ * JSON. The control socket would not do: `loseNextReply()` cannot wait for an answer, so its message must be written at
+ * once, and to a thread that the test cannot block.
  *
- * The relay reads this socket before it handles any command. If the cluster has a primary port, `cluster.client()` also
- * connects through that port, so that a single relay sees all commands, and each `loseNextReply()` drops exactly one
- * reply.
+ * The relay reads this socket before it handles any command. `cluster.client()` also connects through the relay, so that
+ * a single thread sees all commands, and each `loseNextReply()` drops exactly one reply.
  */
 
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import { LetoError } from '../../../core/base/index.ts';
+import { type ErrorData, fromErrorData, LetoError, toErrorData } from '../../../core/base/index.ts';
 import { listen } from '../../../node/platform/index.ts';
 import { loopback } from '../threads/node-settings.ts';
+import { PendingRequests } from '../threads/pending-requests.ts';
 import type { Board } from '../watch/board.ts';
-import type { Aim, FaultEnd, ReplyFaults, ReplyLoss } from './reply-loss.ts';
+import type { RelayServer } from './relay-server.ts';
+import { RelaySession } from './relay-session.ts';
 
 export interface FaultAddress {
   readonly port: number;
@@ -24,18 +25,36 @@ export interface FaultAddress {
   readonly token: string;
 }
 
-type Request = { readonly id: number; readonly aim: Aim } | 'disarmAll';
-type Answer = ({ readonly id: number } & FaultEnd) | 'ready';
+type Method = keyof RelaySession;
+
+/** Calls a method of this connection's session in the relay. @throws {LetoError} LETO_CLUSTER_GONE */
+export type CallRelay = <M extends Method>(
+  method: M,
+  ...args: Parameters<RelaySession[M]>
+) => Promise<Awaited<ReturnType<RelaySession[M]>>>;
+
+interface Request {
+  readonly id: number;
+  readonly method: Method;
+  readonly args: readonly unknown[];
+}
+
+/** The first answer has the id 0, and says that the token was accepted. */
+interface Answer {
+  readonly id: number;
+  readonly result?: unknown;
+  readonly error?: ErrorData;
+}
 
 const connectionsMax = 1000;
 const tokenMsMax = 30_000;
 
-export async function serveFaults(loss: ReplyLoss): Promise<FaultAddress> {
+export async function serveFaults(relay: RelayServer): Promise<FaultAddress> {
   const token = randomUUID();
   const server = createServer({ noDelay: true }, (socket) => {
     socket.on('error', () => {}).setTimeout(tokenMsMax, () => socket.destroy());
     socket.once('data', (first) => {
-      if (String(first) === token) answerRequests(socket.setTimeout(0), loss);
+      if (String(first) === token) answerRequests(socket.setTimeout(0), new RelaySession(relay));
       else socket.destroy();
     });
   });
@@ -44,45 +63,40 @@ export async function serveFaults(loss: ReplyLoss): Promise<FaultAddress> {
   return { port, token };
 }
 
-function answerRequests(socket: Socket, loss: ReplyLoss): void {
-  readLines<Request>(socket, (request) => {
-    if (request === 'disarmAll') return loss.disarmAll();
-    const { id, aim } = request;
-    void loss.arm(aim, socket).then((end) => writeLine<Answer>(socket, { id, ...end }));
+function answerRequests(socket: Socket, session: RelaySession): void {
+  readLines<Request>(socket, ({ id, method, args }) => {
+    Promise.try(() => Reflect.apply(session[method], session, args)).then(
+      (result) => writeLine<Answer>(socket, { id, result }),
+      (error) => writeLine<Answer>(socket, { id, error: toErrorData(error) }),
+    );
   });
-  socket.once('close', () => loss.close(socket));
-  writeLine<Answer>(socket, 'ready');
+  socket.once('close', () => void session.close());
+  writeLine<Answer>(socket, { id: 0 });
 }
 
-/** The connection does not keep the process alive. @throws {LetoError} LETO_CLUSTER_GONE */
+/**
+ * The connection ends with the cluster, and does not keep the process alive.
+ * @throws {LetoError} LETO_CLUSTER_GONE
+ */
 export async function connectToRelay(
   board: Board,
   { port, token }: FaultAddress,
-): Promise<ReplyFaults> {
+): Promise<CallRelay> {
   const socket = connect({ host: loopback, port, noDelay: true }).on('error', () => {});
-  const armed = new Map<number, (end: FaultEnd) => void>();
-  let lastId = 0;
-  const end = (id: number, how: FaultEnd) => {
-    armed.get(id)?.(how);
-    armed.delete(id);
-  };
-  readLines<Answer>(socket, (answer) => answer !== 'ready' && end(answer.id, answer));
-  socket
-    .once('close', () => [...armed.keys()].map((id) => end(id, { hit: 'closed' })))
-    .write(token);
+  const requests = new PendingRequests<Answer>();
+  readLines<Answer>(socket, (answer) => requests.settle(answer.id, answer));
+  socket.once('close', () => requests.end()).write(token);
+  const goneError = () => new LetoError('LETO_CLUSTER_GONE', 'the cluster is closed');
   await Promise.race([once(socket, 'data'), once(socket, 'close')]).catch(() => {});
-  if (socket.destroyed) throw new LetoError('LETO_CLUSTER_GONE', 'the primary port has closed');
+  if (socket.destroyed) throw goneError();
   socket.unref();
   board.onChange(() => board.isClosing && socket.destroy());
-  return {
-    arm(aim) {
-      if (socket.destroyed) return Promise.resolve({ hit: 'closed' });
-      lastId += 1;
-      writeLine<Request>(socket, { id: lastId, aim });
-      return new Promise((resolve) => armed.set(lastId, resolve));
-    },
-    disarmAll: () => writeLine<Request>(socket, 'disarmAll'),
-    close: () => socket.destroy(),
+  return async (method, ...args): Promise<never> => {
+    const post = (id: number) => writeLine<Request>(socket, { id, method, args });
+    const answer = socket.destroyed ? null : await requests.send(post);
+    if (!answer) throw goneError();
+    if (answer.error) throw fromErrorData(answer.error);
+    return answer.result as never;
   };
 }
 

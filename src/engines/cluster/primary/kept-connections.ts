@@ -6,23 +6,26 @@ import {
   leaderOf,
   type NodeId,
   type NodeView,
+  type TlsSettings,
 } from '../../../core/control/index.ts';
 import type { Board } from '../watch/board.ts';
-import { connectToNode, delay, drainMsMax } from './leader-connection.ts';
+import { connectToNode, delay, drainMsMax, secure } from './leader-connection.ts';
 
 export class KeptConnections {
   readonly #board: Board;
   readonly #marks: ConnectionMarks | null;
+  readonly #tls: TlsSettings | null;
   readonly #nodes = new Map<Socket, NodeId>();
 
   /** `marks` is null for real Redis. There, a failover spares the connections that go straight to a server's Unix socket. */
-  constructor(board: Board, marks: ConnectionMarks | null) {
+  constructor(board: Board, marks: ConnectionMarks | null, tls: TlsSettings | null) {
+    this.#tls = tls;
     this.#board = board;
     this.#marks = marks;
   }
 
   connect(node: NodeView): Socket {
-    const socket = connectToNode(this.#board.view, node, true);
+    const socket = secure(connectToNode(this.#board.view, node, true), this.#tls);
     this.#nodes.set(socket, node.id);
     socket.once('connect', () => {
       const { localPort = 0 } = socket;

@@ -1,15 +1,18 @@
-/** Connections that last as long as their node leads. The primary port and the library's client use them. */
+/** Connections that last as long as their node leads. The relay uses them. */
 
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
+import { connect as connectTls } from 'node:tls';
 import {
   type ClusterView,
   isSupported,
   type NodeView,
   redisSocketName,
   servingLeaderOf,
+  type TlsSettings,
 } from '../../../core/control/index.ts';
 import { fitsSocket } from '../../../node/platform/index.ts';
+import { toTlsDialOptions } from '../../../node/transport/index.ts';
 import type { Board } from '../watch/board.ts';
 
 /** How often a wait for a leader reads the nodes' shared memory, which is ahead of their reports. */
@@ -44,8 +47,12 @@ export function connectToNode(view: ClusterView, node: NodeView, takesShortcut: 
   ).unref();
 }
 
+export function secure(socket: Socket, tls: TlsSettings | null): Socket {
+  return tls ? connectTls({ ...toTlsDialOptions(tls), socket }) : socket;
+}
+
 /**
- * Connects to `leader`, and ends the connection when that node is replaced. `wrap` may add TLS.
+ * Connects to `leader`, and ends the connection when that node is replaced.
  *
  * Only our half is closed at first, so that the node still answers what it has received, and the client need not guess
  * whether that took effect. A node that cannot answer gets a reset. Otherwise it would run the commands in its socket
@@ -54,10 +61,10 @@ export function connectToNode(view: ClusterView, node: NodeView, takesShortcut: 
 export function connectToLeader(
   board: Board,
   leader: NodeView,
-  { wrap = (socket: Socket) => socket, takesShortcut = false },
+  { tls, takesShortcut }: { readonly tls: TlsSettings | null; readonly takesShortcut: boolean },
 ): Socket {
   const plain = connectToNode(board.view, leader, takesShortcut);
-  const socket = wrap(plain);
+  const socket = secure(plain, tls);
   // Only a connected TCP socket has a remote port, and can be reset.
   const reset = () =>
     plain.connecting || plain.destroyed || !plain.remotePort

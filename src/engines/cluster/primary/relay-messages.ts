@@ -1,22 +1,13 @@
-/** The messages between the primary port (primary-port.ts) and the thread that relays its connections. */
+/** The messages between the main thread (relay.ts) and the thread that relays its connections. */
 
-import type { ErrorData, SharedMemory } from '../../../core/base/index.ts';
-import type { ClusterView, NodeView, RowsMemory } from '../../../core/control/index.ts';
+import type { ErrorData } from '../../../core/base/index.ts';
+import type { NodeView } from '../../../core/control/index.ts';
 import type { FaultAddress } from './fault-socket.ts';
+import type { RelaySettings } from './relay-server.ts';
 
 export type RelayOrder =
-  | {
-      readonly type: 'open';
-      /** The primary port, if the cluster has one. */
-      readonly port: number | null;
-      readonly view: ClusterView;
-      /** With the nodes' shared memory, the relay finds a new leader while the main thread is blocked. */
-      readonly rows: RowsMemory;
-      readonly masterName: string;
-      readonly keepConnections: boolean;
-      /** The memory of `ConnectionMarks`, if the nodes have one. */
-      readonly marks: SharedMemory | undefined;
-    }
+  /** `port` is the primary port, if the cluster has one. */
+  | { readonly type: 'open'; readonly port: number | null; readonly settings: RelaySettings }
   /** Answered once the port accepts or refuses connections, as the states of these nodes demand. */
   | { readonly type: 'nodes'; readonly nodes: readonly NodeView[] }
   /** Ends the faults of all endpoints. */

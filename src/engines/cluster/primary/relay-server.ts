@@ -1,80 +1,116 @@
-/** Listens on the primary port while any node runs, and connects each client to the leader. */
+/** Listens on the relay's addresses while any node runs, and connects each client to the leader. */
 
 import { once } from 'node:events';
-import { createServer, type Server, type Socket } from 'node:net';
+import type { Socket } from 'node:net';
+import { badOption, type SharedMemory } from '../../../core/base/index.ts';
 import {
+  ClusterRows,
   type ClusterView,
+  ConnectionMarks,
   isSupported,
   type NodeView,
+  type RowsMemory,
   servingLeaderOf,
+  type TlsSettings,
 } from '../../../core/control/index.ts';
-import { listen, RelayQueue } from '../../../node/platform/index.ts';
-import { loopback } from '../threads/node-settings.ts';
-import type { Board } from '../watch/board.ts';
+import { RelayQueue } from '../../../node/platform/index.ts';
+import { Board } from '../watch/board.ts';
 import { askSentinels } from './ask-sentinels.ts';
-import type { KeptConnections } from './kept-connections.ts';
+import { KeptConnections } from './kept-connections.ts';
 import { connectToLeader, delay } from './leader-connection.ts';
+import { RelayAddress } from './relay-address.ts';
 import { relayConnection, untilPassedOn } from './relayed-connection.ts';
-import type { ReplyLoss } from './reply-loss.ts';
-import { EncryptedTap, RespTap } from './taps.ts';
+import { ReplyLoss } from './reply-loss.ts';
+import { Tap } from './tap.ts';
 
 /** How long a new connection waits for a leader before it is closed. */
 export const primaryWaitMsMax = 5000;
+export const endpointsMax = 4000;
 const redialMs = 10;
 const sentinelIntervalMs = 50;
-const connectionsMax = 10_000;
 /** How often open connections look for a change of leader that a blocked main thread cannot report. */
 const refreshIntervalMs = 250;
+
+export interface RelaySettings {
+  readonly view: ClusterView;
+  /** With the nodes' shared memory, the relay finds a new leader while the main thread is blocked. */
+  readonly rows: RowsMemory;
+  readonly masterName: string;
+  readonly keepConnections: boolean;
+  /** The memory of `ConnectionMarks`, if the nodes have one. */
+  readonly marks: SharedMemory | undefined;
+  readonly tls: TlsSettings | null;
+}
 
 type Connect = (node: NodeView) => Socket;
 
 export class RelayServer {
+  readonly loss = new ReplyLoss();
+  /** This thread's copy of the cluster's view. */
   readonly #board: Board;
-  readonly #loss: ReplyLoss;
   readonly #masterName: string;
-  /** The port of each server, which it takes again after an outage. */
-  readonly #ports = new Map<Server, number>();
+  /** The relay ends TLS, with the nodes' own settings, so that faults can be aimed at commands. */
+  readonly #tls: TlsSettings | null;
+  readonly #addresses = new Set<RelayAddress>();
   /** All waiting clients share one question to the Sentinels. */
   #sentinelsAnswer: Promise<NodeView | null> | null = null;
-  readonly #server: Server;
+  /** Null without the option `keepConnections`. */
   readonly #kept: KeptConnections | null;
   /** One promise for each client that waits for a leader. */
   readonly #dials = new Set<Promise<unknown>>();
   readonly #queue = new RelayQueue();
-  /** For each client, its connection to a node. */
-  readonly #relayed = new Map<Socket, Socket>();
 
-  /** `board` is this thread's copy of the cluster's view. `kept` is null without the option `keepConnections`. */
-  constructor(board: Board, loss: ReplyLoss, masterName: string, kept: KeptConnections | null) {
+  constructor({ view, rows, masterName, keepConnections, marks, tls }: RelaySettings) {
+    const board = new Board(view, undefined, new ClusterRows(rows));
     this.#board = board;
-    this.#loss = loss;
     this.#masterName = masterName;
-    this.#kept = kept;
-    this.#server = this.#createServer((node) =>
-      kept ? kept.connect(node) : connectToLeader(board, node, { takesShortcut: true }),
-    );
+    this.#tls = tls;
+    this.#kept = keepConnections
+      ? new KeptConnections(board, marks ? new ConnectionMarks(marks) : null, tls)
+      : null;
     setInterval(() => board.refreshRows(), refreshIntervalMs);
   }
 
-  /** Listens, and returns the port. @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION */
-  open(port: number): Promise<number> {
-    return this.#listen(this.#server, port);
+  /** Opens an address for applications. @throws {LetoError} LETO_PORT_TAKEN, LETO_BAD_OPTION */
+  openPrimary(port: number): Promise<RelayAddress> {
+    const route = { tls: this.#tls, takesShortcut: true };
+    return this.#open(
+      port,
+      (node) => this.#kept?.connect(node) ?? connectToLeader(this.#board, node, route),
+    );
   }
 
-  /** Opens a second port, whose connections close when the leader changes. Returns null if the first one's do. */
-  async openFollowingPort(): Promise<number> {
-    const server = this.#createServer((node) => connectToLeader(this.#board, node, {}));
-    return this.#listen(server, 0);
+  /** Opens the address of `client()`, whose connections always close when the leader changes. */
+  openFollowing(): Promise<RelayAddress> {
+    const route = { tls: this.#tls, takesShortcut: false };
+    return this.#open(0, (node) => connectToLeader(this.#board, node, route));
+  }
+
+  async openEndpoint(): Promise<RelayAddress> {
+    if (this.#addresses.size < endpointsMax) return this.openPrimary(0);
+    throw badOption(
+      `a cluster has at most ${endpointsMax} addresses; use the same endpoints in several tests`,
+    );
+  }
+
+  closeEndpoint(address: RelayAddress): Promise<void> {
+    this.#addresses.delete(address);
+    return address.close();
+  }
+
+  async heal(): Promise<void> {
+    await Promise.all([...this.#addresses].map((address) => address.heal()));
   }
 
   /** Passes on what waiting clients have sent, and closes the connections that were left on a former leader. */
   async drain(): Promise<void> {
     this.#board.refreshRows();
     await Promise.all([...this.#dials, this.#kept?.closeLeftBehind()]);
-    await Promise.all([...this.#relayed].map(([client, leader]) => untilPassedOn(client, leader)));
+    const relayed = [...this.#addresses].flatMap((address) => [...address.relayed]);
+    await Promise.all(relayed.map(([client, leader]) => untilPassedOn(client, leader)));
   }
 
-  /** @throws {LetoError} LETO_PORT_TAKEN if another program took the port during an outage */
+  /** @throws {LetoError} LETO_PORT_TAKEN if another program took a port during an outage */
   async follow(nodes: readonly NodeView[]): Promise<void> {
     const board = this.#board;
     for (const { id } of board.view.nodes)
@@ -85,18 +121,16 @@ export class RelayServer {
       board.change(id, { ...facts, report: null });
       if (report) board.report(id, report);
     }
-    for (const [server, port] of this.#ports) {
-      if (this.#isAnyNodeUp() === server.listening) continue;
-      if (server.listening) server.close();
-      else await this.#listen(server, port);
-    }
+    await Promise.all([...this.#addresses].map((address) => address.update()));
   }
 
-  async #listen(server: Server, wanted: number): Promise<number> {
-    server.removeAllListeners('error');
-    const port = await listen(server, { host: loopback, port: wanted, flag: '--primary-port' });
-    this.#ports.set(server, port);
-    return port;
+  async #open(port: number, connect: Connect): Promise<RelayAddress> {
+    const serve = (client: Socket) => void this.#serve(address, client, connect);
+    const address: RelayAddress = new RelayAddress(this.#tls, () => this.#isAnyNodeUp(), serve);
+    await address.listen(port);
+    this.#addresses.add(address);
+    await address.update();
+    return address;
   }
 
   /** A paused node counts, because a Redis that is frozen still accepts connections. */
@@ -104,31 +138,18 @@ export class RelayServer {
     return this.#board.view.nodes.some(({ state }) => state === 'running' || state === 'paused');
   }
 
-  #createServer(connect: Connect): Server {
-    const options = { noDelay: true, allowHalfOpen: true, pauseOnConnect: true };
-    const server = createServer(options, (client) => void this.#serve(client, connect));
-    server.maxConnections = connectionsMax;
-    return server;
-  }
-
-  async #serve(client: Socket, connect: Connect): Promise<void> {
-    client.on('error', () => {});
+  async #serve(address: RelayAddress, client: Socket, connect: Connect): Promise<void> {
     const dial = this.#dial(connect);
     this.#dials.add(dial);
     const leader = await dial;
     this.#dials.delete(dial);
     if (!leader) return void client.destroy();
-    this.#relayed.set(
-      client,
-      leader.once('close', () => this.#relayed.delete(client)),
-    );
-    const isEncrypted = this.#board.view.nodes.some(({ tls }) => tls);
-    relayConnection(
-      client,
-      leader,
-      new (isEncrypted ? EncryptedTap : RespTap)(this.#loss),
-      this.#queue,
-    );
+    address.add(client, leader);
+    relayConnection(client, leader, {
+      address,
+      tap: new Tap(this.loss, address.port),
+      queue: this.#queue,
+    });
   }
 
   async #dial(connect: Connect): Promise<Socket | null> {

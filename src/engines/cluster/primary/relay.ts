@@ -1,6 +1,7 @@
 /**
- * A port that relays to whichever node leads, as the primary endpoint of a managed Redis does. The relay has a thread of
- * its own (relay-worker.ts), so it works while a test blocks this one, as `spawnSync` does.
+ * The relay behind the primary port and the library's endpoints. Each leads to whichever node leads, as the primary
+ * endpoint of a managed Redis does. The relay has a thread of its own (relay-worker.ts), so it works while a test blocks
+ * this one, as `spawnSync` does.
  */
 
 import { Worker } from 'node:worker_threads';
@@ -52,7 +53,7 @@ export class Relay {
   }
 
   async #open(board: Board, plan: ClusterPlan, marks?: ConnectionMarks): Promise<OpenedRelay> {
-    const { primaryPort: port, masterName, keepConnections } = plan;
+    const { primaryPort: port, masterName, keepConnections, tls } = plan;
     const { view, rowsMemory: rows } = board;
     if (
       keepConnections &&
@@ -62,8 +63,15 @@ export class Relay {
       throw badOption(
         'the path of the temporary folder is too long for --keep-connections on real Redis; set TMPDIR to a shorter one',
       );
-    const order = { port, view, rows, masterName: masterName ?? usualMasterName, keepConnections };
-    const answer = await this.#order({ type: 'open', ...order, marks: marks?.memory });
+    const settings = {
+      view,
+      rows,
+      masterName: masterName ?? usualMasterName,
+      keepConnections,
+      marks: marks?.memory,
+      tls,
+    };
+    const answer = await this.#order({ type: 'open', port, settings });
     const opened = assertPresent(answer.opened, 'the relay says where it listens');
     if (opened.port !== null) board.showPrimaryPort(opened.port);
     board.onChange(() => this.#update(board));

@@ -2,13 +2,17 @@
 
 import type { Socket } from 'node:net';
 import { afterNextPoll, type RelayQueue } from '../../../node/platform/index.ts';
+import type { Piece } from './command-watch.ts';
 import { delay, drainMsMax } from './leader-connection.ts';
-import type { Tap } from './taps.ts';
+import type { RelayAddress } from './relay-address.ts';
+import type { Tap } from './tap.ts';
 
 /** After a lost reply, the rest of the client's pipeline is awaited in steps of this length. */
 const stepMs = 25;
 /** A client that sends fewer bytes in a step is sending unrelated commands, which should not be repeated. */
 const pipelineBytesMin = 16 * 1024;
+/** A node is not read any more while a hang or a delay holds this much of its replies. */
+const heldBytesMax = 16 * 1024 * 1024;
 
 /** Resolves once all that a client has sent has been passed on, unless the client keeps sending for `drainMsMax`. */
 export async function untilPassedOn(client: Socket, leader: Socket): Promise<void> {
@@ -27,44 +31,92 @@ export async function untilPassedOn(client: Socket, leader: Socket): Promise<voi
   }
 }
 
-export function relayConnection(client: Socket, leader: Socket, tap: Tap, queue: RelayQueue): void {
-  const { remotePort } = client;
-  let isFinishing = false;
+interface Route {
+  readonly address: RelayAddress;
+  readonly tap: Tap;
+  readonly queue: RelayQueue;
+}
+
+export function relayConnection(client: Socket, leader: Socket, route: Route): void {
+  relayReplies(client, leader, route);
+  relayRequests(client, leader, route);
+}
+
+/** The client is paused while a chunk waits, so that a hang holds only that chunk. */
+function relayRequests(client: Socket, leader: Socket, { address, tap, queue }: Route): void {
+  const lane = address.holdup.lane('requests');
+  const watch = address.watch?.watchConnection();
   const end = () => {
     if (leader.writable && tap.isBlocked) queue.holdUntilClosed(leader);
     leader.end();
   };
-  const send = (chunk: Buffer) => {
+  const send = ({ bytes, verdict }: Piece) => {
+    if (!leader.writable) return;
+    if (!bytes) return end();
+    tap.sent(bytes, verdict);
+    leader.write(bytes);
+  };
+  const readOn = () => {
     if (!leader.writable) return void client.resume();
-    tap.sent(chunk);
-    if (leader.write(chunk)) client.resume();
+    if (!leader.writableNeedDrain) client.resume();
     if (client.readableEnded) end();
   };
-  const answer = (chunks: readonly Buffer[]) => {
-    for (const chunk of chunks) if (client.writable && !client.write(chunk)) leader.pause();
+  const pass = (chunk: Buffer) => {
+    leader.cork();
+    for (const piece of watch?.split(chunk) ?? [{ bytes: chunk }]) lane(() => send(piece));
+    leader.uncork();
+    lane(readOn);
   };
+  const onEnd = () => queue.add(() => lane(end));
+  const onClose = () => queue.add(() => lane(() => leader.resume().end(() => leader.destroy())));
   client.on('data', (chunk: Buffer) => {
     client.pause();
-    queue.add(() => send(chunk));
+    queue.add(() => pass(chunk));
   });
-  client.on('drain', () => leader.resume());
-  client.on('end', () => queue.add(end));
-  client.on('close', () => queue.add(() => leader.resume().end(() => leader.destroy())));
-  leader.on('data', (chunk: Buffer) => {
+  client.on('end', onEnd).on('close', onClose);
+  leader.on('drain', () => lane(readOn)).on('close', () => watch?.close());
+  // The client may have left while it waited for a leader.
+  if (client.destroyed) onClose();
+  else if (client.readableEnded) onEnd();
+  client.resume();
+}
+
+function relayReplies(client: Socket, leader: Socket, { address, tap }: Route): void {
+  const lane = address.holdup.lane('replies');
+  let heldBytes = 0;
+  let isFinishing = false;
+  const readOn = () => {
+    if (heldBytes < heldBytesMax && !client.writableNeedDrain) leader.resume();
+    else leader.pause();
+  };
+  const answer = (chunks: readonly Buffer[]) => {
+    for (const chunk of chunks) if (client.writable) client.write(chunk);
+  };
+  const pass = (chunk: Buffer) => {
+    heldBytes -= chunk.length;
     answer(tap.received(chunk));
+    readOn();
     if (!tap.reportHit || isFinishing) return;
     isFinishing = true;
     void finishPipeline(client, leader, tap);
+  };
+  client.on('drain', readOn);
+  leader.on('data', (chunk: Buffer) => {
+    heldBytes += chunk.length;
+    if (heldBytes >= heldBytesMax) leader.pause();
+    lane(() => pass(chunk));
   });
-  leader.on('drain', () => client.resume());
   leader.on('error', () => {});
   leader.on('close', () => {
-    answer(tap.release());
-    tap.reportHit?.(remotePort);
-    // The test hears of the hit before its client sees the connection close.
-    setImmediate(() => client.resume().end(() => client.destroy()));
+    // A hang that began after the hit must not hold back its report, for which `reset()` waits.
+    tap.reportHit?.();
+    lane(() => {
+      answer(tap.release());
+      tap.reportHit?.();
+      // The test hears of the hit before its client sees the connection close.
+      setImmediate(() => client.resume().end(() => client.destroy()));
+    });
   });
-  client.resume();
 }
 
 /** Lets the rest of the client's pipeline take effect, and then closes the connection to the leader. */

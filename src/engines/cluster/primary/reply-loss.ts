@@ -1,6 +1,6 @@
 /**
  * The fault of `loseNextReply`: a command takes effect, and its connection closes without an answer. This file decides
- * which reply is lost. Its users see the commands and close the connections: the relay, and the library's client.
+ * which reply is lost. The relay shows it the commands, and closes the connection.
  */
 
 /** Which commands a fault may hit. */
@@ -8,6 +8,8 @@ export interface Aim {
   /** Names in lower case. Null allows every command but those that only prepare others. */
   readonly commands: readonly string[] | null;
   readonly key: string | null;
+  /** The only port of the relay at which the fault hits. */
+  readonly port?: number;
   /** Also hits a blocking command that already waits, and passes over empty replies. */
   readonly consumer?: boolean;
 }
@@ -16,6 +18,8 @@ export interface Aim {
 export interface SentCommand {
   /** In lower case. */
   readonly name: string;
+  /** The port of the relay that it came to. */
+  readonly port: number;
   args(): readonly string[];
   keys(): readonly string[];
 }
@@ -24,7 +28,7 @@ export interface SentCommand {
 export type Outcome = 'error' | 'null' | 'zero' | 'value' | readonly Outcome[];
 
 /** Call this once the connection has closed, to tell the test which command was hit. */
-export type ReportHit = (clientPort?: number) => void;
+export type ReportHit = () => void;
 
 /** Judges the reply to one command. Returns null if the reply may pass. */
 export type Verdict = (readOutcome: () => Outcome) => ReportHit | null;
@@ -37,16 +41,8 @@ export interface FaultEnd {
   readonly didNothing?: boolean;
   /** True if a command that the fault names was already waiting, and got its item. */
   readonly missedWaiting?: boolean;
-  /** The client's end of the connection to the primary port. */
-  readonly clientPort?: number | undefined;
-}
-
-/** Arms faults, in this thread or in the relay's. */
-export interface ReplyFaults {
-  arm(aim: Aim): Promise<FaultEnd>;
-  disarmAll(): void;
-  /** Disarms the faults that were armed through this object. */
-  close(): void;
+  /** The port of the relay that the command came to. */
+  readonly port?: number;
 }
 
 interface AnsweredCommand {
@@ -72,7 +68,7 @@ const polling = /^([lrs]pop|rpoplpush|lmove|[lz]mpop|zpop(min|max))$/;
 /** A fault cannot be aimed at the later commands of a longer transaction. */
 const queuedMax = 100_000;
 
-export class ReplyLoss implements ReplyFaults {
+export class ReplyLoss {
   /** Oldest first. */
   readonly #faults = new Set<Fault>();
 
@@ -103,20 +99,15 @@ export class ReplyLoss implements ReplyFaults {
       else if (command.name === 'multi') queued ??= [];
       else if (queued && queued.length < queuedMax) queued.push(command);
       if (queued || !(this.isArmed || mayWait(command))) return null;
-      if (transaction && command.name === 'exec') return this.#judgeTransaction(transaction);
+      if (transaction && command.name === 'exec')
+        return this.#judgeTransaction(transaction, command);
       return this.#judge([command], (outcome) => [{ command, outcome }], mayWait(command));
     };
   }
 
-  /** Uses up the oldest fault, for a command that cannot be read. */
-  takeUnseen(): ReportHit | null {
-    const [fault] = this.#faults;
-    return fault ? this.#take(fault, { hit: [] }) : null;
-  }
-
   /** A queued command takes effect with EXEC, so a fault that is aimed at it loses the reply of EXEC. */
-  #judgeTransaction(queued: readonly SentCommand[]): Verdict | null {
-    const exec = { name: 'exec', args: () => [], keys: () => queued.flatMap((one) => one.keys()) };
+  #judgeTransaction(queued: readonly SentCommand[], end: SentCommand): Verdict | null {
+    const exec = { ...end, keys: () => queued.flatMap((one) => one.keys()) };
     return this.#judge([...queued, exec], (outcome) => {
       const outcomes = typeof outcome === 'string' ? [] : outcome;
       const done = queued
@@ -147,7 +138,7 @@ export class ReplyLoss implements ReplyFaults {
         const one = answered.find((each) => isHit(each, fault.aim));
         if (!one) continue;
         if (early.includes(fault) || fault.aim.consumer) return this.#take(fault, endWith(one));
-        if (!isEmpty(one)) fault.missedWaiting = true;
+        if (!isEmpty(one.command.name, one.outcome)) fault.missedWaiting = true;
       }
       return null;
     };
@@ -156,13 +147,16 @@ export class ReplyLoss implements ReplyFaults {
   #take(fault: Fault, end: FaultEnd): ReportHit {
     this.#faults.delete(fault);
     const { missedWaiting } = fault;
-    return (clientPort) =>
-      fault.end({ ...end, clientPort, ...(missedWaiting && { missedWaiting }) });
+    return () => fault.end({ ...end, ...(missedWaiting && { missedWaiting }) });
   }
 }
 
 export function namesBlockingCommand({ commands }: Aim): boolean {
   return commands?.some((name) => blocking.test(name)) ?? false;
+}
+
+export function isPreparation(name: string): boolean {
+  return preparation.test(name);
 }
 
 /** True for a command with which a consumer gets its next item. */
@@ -180,13 +174,13 @@ export function mayWait({ name, args }: SentCommand): boolean {
 function isHit(answered: AnsweredCommand, aim: Aim): boolean {
   const { command, outcome } = answered;
   if (outcome === 'error' || !fits(command, aim)) return false;
-  return !(aim.consumer && isEmpty(answered));
+  return !(aim.consumer && isEmpty(command.name, outcome));
 }
 
 function endWith(answered: AnsweredCommand): FaultEnd {
-  const { name, args } = answered.command;
+  const { name, args, port } = answered.command;
   const didNothing = hasFoundNothing(answered) || hasFailedCondition(answered);
-  return { hit: [name, ...args()], didNothing };
+  return { hit: [name, ...args()], didNothing, port };
 }
 
 function hasFailedCondition({ command: { name, args }, outcome }: AnsweredCommand): boolean {
@@ -197,11 +191,11 @@ function hasFailedCondition({ command: { name, args }, outcome }: AnsweredComman
   return !options.some((option) => /^get$/i.test(option));
 }
 
-function hasFoundNothing(answered: AnsweredCommand): boolean {
-  return fetchesItems(answered.command.name) && isEmpty(answered);
+function hasFoundNothing({ command: { name }, outcome }: AnsweredCommand): boolean {
+  return fetchesItems(name) && isEmpty(name, outcome);
 }
 
-function isEmpty({ command: { name }, outcome }: AnsweredCommand): boolean {
+export function isEmpty(name: string, outcome: Outcome): boolean {
   if (typeof outcome === 'string') return outcome === 'null';
   if (!name.startsWith('xread')) return outcome.length === 0;
   // Each stream's name is followed by the list of its entries. ioredis flattens these pairs in RESP3.
@@ -211,7 +205,7 @@ function isEmpty({ command: { name }, outcome }: AnsweredCommand): boolean {
   );
 }
 
-function fits(command: SentCommand, { commands, key }: Aim): boolean {
-  const isNamed = commands ? commands.includes(command.name) : !preparation.test(command.name);
-  return isNamed && (key === null || command.keys().includes(key));
+function fits(command: SentCommand, { commands, key, port = command.port }: Aim): boolean {
+  const isNamed = commands ? commands.includes(command.name) : !isPreparation(command.name);
+  return isNamed && port === command.port && (key === null || command.keys().includes(key));
 }

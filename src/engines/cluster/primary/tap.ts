@@ -18,20 +18,6 @@ import {
   type Verdict,
 } from './reply-loss.ts';
 
-export interface Tap {
-  /** Set once a reply is lost. The client then gets nothing more. */
-  readonly reportHit: ReportHit | null;
-  /** True while the client has sent only a part of a command. */
-  readonly isMidCommand: boolean;
-  /** True while a command such as BRPOP has no reply. */
-  readonly isBlocked: boolean;
-  sent(chunk: Buffer): void;
-  /** Returns the bytes that the client may have now. */
-  received(chunk: Buffer): Buffer[];
-  /** Returns the bytes that are still held back. */
-  release(): Buffer[];
-}
-
 interface Unanswered {
   readonly name: string;
   readonly verdict: Verdict | null;
@@ -46,8 +32,10 @@ const arrayType = '*'.charCodeAt(0);
 const pushType = '>'.charCodeAt(0);
 
 /** Pairs each reply with its command. */
-export class RespTap implements Tap {
+export class Tap {
+  /** Set once a reply is lost. The client then gets nothing more. */
   reportHit: ReportHit | null = null;
+  readonly #port: number;
   readonly #watch: ReturnType<ReplyLoss['watchConnection']>;
   readonly #requests = new RequestDecoder(requestLimits);
   readonly #replies = new ReplyDecoder();
@@ -62,26 +50,33 @@ export class RespTap implements Tap {
   #isPairing = true;
   #areRepliesValid = true;
 
-  constructor(loss: ReplyLoss) {
+  constructor(loss: ReplyLoss, port: number) {
+    this.#port = port;
     this.#watch = loss.watchConnection();
   }
 
+  /** True while the client has sent only a part of a command. */
   get isMidCommand(): boolean {
     return this.#isPairing && this.#requests.pendingBytes > 0;
   }
 
+  /** True while a command such as BRPOP has no reply. */
   get isBlocked(): boolean {
     return this.#blockingCount > 0;
   }
 
-  sent(chunk: Buffer): void {
+  /** `verdict` judges the reply to the last command in `chunk`, before any fault of `loseNextReply` does. */
+  sent(chunk: Buffer, verdict?: Verdict): void {
     if (!this.#isPairing) return;
     const { requests, error } = this.#requests.decode(chunk);
-    for (const request of requests) this.#addRequest(request);
+    for (const request of requests)
+      this.#addRequest(request, request === requests.at(-1) ? verdict : undefined);
     if (error !== null) this.#isPairing = false;
   }
 
   /**
+   * Returns the bytes that the client may have now.
+   *
    * Holds replies back while a later one may be lost. Clients resend a pipeline or a transaction that got no answer, but
    * give up on one that was answered in part. Nothing is held for a blocking command, which may wait for this client.
    */
@@ -103,6 +98,7 @@ export class RespTap implements Tap {
     return mayLose && this.#blockingCount === 0 ? [] : this.release();
   }
 
+  /** Returns the bytes that are still held back. */
   release(): Buffer[] {
     const held = this.#held;
     this.#held = [];
@@ -110,14 +106,16 @@ export class RespTap implements Tap {
     return this.reportHit ? [] : held.filter(({ length }) => length > 0);
   }
 
-  #addRequest(request: RawRequest): void {
-    const command = toSentCommand(request);
+  #addRequest(request: RawRequest, first: Verdict | undefined): void {
+    const command = toSentCommand(request, this.#port);
     const { name } = command;
     const silencesReplies =
       name === 'client' && /^reply,(off|skip)$/i.test(request.slice(1).join());
     if (silencesReplies || /^(monitor|p?sync)$/.test(name)) this.#isPairing = false;
     if (!this.#isPairing) return;
-    const verdict = this.#watch(command);
+    const armed = this.#watch(command);
+    const verdict: Verdict | null =
+      first && armed ? (read) => first(read) ?? armed(read) : (first ?? armed);
     if (verdict) this.#verdictCount += 1;
     const mayBlock = mayWait(command);
     if (mayBlock) this.#blockingCount += 1;
@@ -152,40 +150,14 @@ export class RespTap implements Tap {
   }
 }
 
-/** With TLS, a handshake cannot be told from a command, so only a connection that predates the fault is hit. */
-export class EncryptedTap implements Tap {
-  reportHit: ReportHit | null = null;
-  readonly isMidCommand = false;
-  readonly isBlocked = false;
-  readonly #loss: ReplyLoss;
-  #predatesFault = false;
-
-  constructor(loss: ReplyLoss) {
-    this.#loss = loss;
-  }
-
-  sent(): void {
-    if (this.#predatesFault) this.reportHit ??= this.#loss.takeUnseen();
-    this.#predatesFault ||= !this.#loss.isArmed;
-  }
-
-  received(chunk: Buffer): Buffer[] {
-    return this.reportHit ? [] : [chunk];
-  }
-
-  release(): Buffer[] {
-    return [];
-  }
-}
-
-function toSentCommand(request: RawRequest): SentCommand {
+export function toSentCommand(request: RawRequest, port: number): SentCommand {
   const name = request[0]?.toLowerCase() ?? '';
   const keys = () => {
     const spec = findCommand(name);
     // A newer Redis has commands that we lack. Nearly all of them begin with their only key.
     return spec ? keysOf(spec, request.slice(1)).map(({ key }) => key) : request.slice(1, 2);
   };
-  return { name, args: () => request.slice(1).map(toText), keys: () => keys().map(toText) };
+  return { name, port, args: () => request.slice(1).map(toText), keys: () => keys().map(toText) };
 }
 
 function toText(bytes: ByteString): string {

@@ -1,21 +1,16 @@
-/** Warns when `loseNextReply` cannot hit, or has not hit, what a test probably meant. That test could pass untested. */
+/** Finds out whether `loseNextReply` cannot hit, or has not hit, what a test meant. That test would pass untested. */
 
 import { type ClientAccess, isSupported, leaderOf } from '../../core/control/index.ts';
 import { findCommand } from '../../core/kv/index.ts';
 import {
   type Aim,
   type Board,
+  type ClientSettings,
   type FaultEnd,
   namesBlockingCommand,
 } from '../../engines/cluster/index.ts';
 import { itemsIn, type RespReply, stringIn } from '../../node/client/index.ts';
 import { answerMsMax, withConnection } from './node-connection.ts';
-
-export interface ArmedFault {
-  readonly aim: Aim;
-  /** Where the user's code has called `loseNextReply`. A warning may appear during a later test. */
-  readonly place: string;
-}
 
 type CommandKind = 'unknown' | 'read' | 'other';
 
@@ -24,60 +19,50 @@ const howToAim =
 const howToLoseItem = "to lose a consumer's item, pass its command and consumer: true";
 const howToWait = `arm the fault once the command can succeed, or, ${howToLoseItem}`;
 
-/** How many connections of `client()` are remembered. A hit may be reported after its connection has closed. */
-const ownPortsMax = 1000;
-
-export class FaultWarnings {
+/** Each method resolves with what is wrong, in words that follow "loseNextReply() at <place>", or with null. */
+export class MissedFaults {
   readonly #board: Board;
   readonly #access: ClientAccess;
+  readonly #followingPort: number;
   readonly #kinds = new Map<string, CommandKind>();
-  /** The local ports of the connections from `client()` to the primary port, oldest first. */
-  readonly #ownPorts = new Set<number>();
 
-  constructor(board: Board, access: ClientAccess) {
+  constructor(
+    board: Board,
+    { access, followingPort }: Pick<ClientSettings, 'access' | 'followingPort'>,
+  ) {
     this.#board = board;
     this.#access = access;
+    this.#followingPort = followingPort;
   }
 
-  addOwnPort(port: number): void {
-    this.#ownPorts.add(port);
-    const [oldest = 0] = this.#ownPorts;
-    if (this.#ownPorts.size > ownPortsMax) this.#ownPorts.delete(oldest);
-  }
-
-  /** Warns of each name that no command has. */
-  async checkNames({ aim, place }: ArmedFault): Promise<void> {
-    const names = aim.commands ?? [];
+  async checkNames({ commands }: Aim): Promise<string | null> {
+    const names = commands ?? [];
     if (names.length === 1 && names[0] === 'multi')
-      warn(
-        place,
-        "can never hit multi, because a transaction takes effect at its end; name 'exec'",
-      );
+      return "can never hit multi, because a transaction takes effect at its end; name 'exec'";
     await this.#learn(names);
-    for (const name of names.filter((one) => this.#kinds.get(one) === 'unknown'))
-      warn(place, `can never hit ${JSON.stringify(name)}, because the cluster has no such command`);
+    const unknown = names.find((one) => this.#kinds.get(one) === 'unknown');
+    if (unknown === undefined) return null;
+    return `can never hit ${JSON.stringify(unknown)}, because the cluster has no such command`;
   }
 
-  async checkEnd({ aim, place }: ArmedFault, end: FaultEnd): Promise<void> {
-    const { hit, didNothing, missedWaiting, clientPort = 0 } = end;
-    // The caller may never look at the rejection of its promise.
+  async checkEnd(
+    aim: Aim,
+    { hit, didNothing, missedWaiting, port }: FaultEnd,
+  ): Promise<string | null> {
     if (!Array.isArray(hit)) {
+      const name = aim.commands?.join(' or ') ?? 'command';
+      const key = aim.key === null ? '' : ` on the key ${JSON.stringify(aim.key)}`;
       const advice = namesBlockingCommand(aim) && !aim.consumer ? `; ${howToLoseItem}` : '';
-      return warn(place, `lost no reply before the cluster was ${hit}${advice}`);
+      return `lost no reply: no ${name}${key} took effect before the cluster was ${hit}${advice}`;
     }
-    if (missedWaiting)
-      return warn(place, `passed over a command that was already waiting; ${howToLoseItem}`);
-    const [name = 'a command'] = hit;
-    if (aim.commands === null && this.#ownPorts.has(clientPort))
-      return warn(
-        place,
-        `hit ${name} from cluster.client(), not a client of primaryUrl; ${howToAim}`,
-      );
-    if (didNothing)
-      return warn(place, `hit ${name}, which found no item or changed nothing; ${howToWait}`);
-    if (aim.commands !== null || hit.length === 0) return;
+    if (missedWaiting) return `passed over a command that was already waiting; ${howToLoseItem}`;
+    const [name = ''] = hit;
+    if (aim.commands === null && port === this.#followingPort)
+      return `hit ${name} from cluster.client(), not a client of primaryUrl; ${howToAim}`;
+    if (didNothing) return `hit ${name}, which found no item or changed nothing; ${howToWait}`;
+    if (aim.commands !== null) return null;
     await this.#learn([name]);
-    if (this.#kinds.get(name) === 'read') warn(place, `hit ${name}, which only reads; ${howToAim}`);
+    return this.#kinds.get(name) === 'read' ? `hit ${name}, which only reads; ${howToAim}` : null;
   }
 
   /**
@@ -116,8 +101,4 @@ function kindOf(name: string, details: RespReply | undefined): CommandKind {
   // COMMAND INFO also knows subcommands, such as `client|list`, but a fault compares only the first word.
   if (!flags || name.includes('|')) return 'unknown';
   return itemsIn(flags).map(stringIn).includes('readonly') ? 'read' : 'other';
-}
-
-function warn(place: string, problem: string): void {
-  process.emitWarning(`loseNextReply() at ${place} ${problem}`, 'LetoWarning');
 }
