@@ -46,6 +46,7 @@ import { NodeHandle } from './threads/node-handle.ts';
 import { NodePool } from './threads/node-pool.ts';
 import { loopback, toNodeSettings } from './threads/node-settings.ts';
 import type { Threads } from './threads/threads.ts';
+import { electPromptly, hasRunningMajority } from './time/prompt-election.ts';
 import { StepRequests } from './time/step-requests.ts';
 import { ClusterTime } from './time/time.ts';
 import { Board } from './watch/board.ts';
@@ -90,6 +91,7 @@ class Supervisor implements ClusterEngine {
   readonly #pool: NodePool;
   readonly #nodes = new Map<NodeId, NodeHandle>();
   readonly #time: ClusterTime;
+  readonly #stepRequests: StepRequests;
   readonly #eventRouter: NodeEventRouter;
   readonly #counters = new ClusterCounters();
   readonly #rows = new ClusterRows();
@@ -99,6 +101,7 @@ class Supervisor implements ClusterEngine {
   readonly #recording: RunRecording;
   readonly #threads: Threads;
   #isRetiring = false;
+  #isElecting = false;
   #lastChange: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | null = null;
 
@@ -117,6 +120,7 @@ class Supervisor implements ClusterEngine {
     this.#watchers = new Watchers(this.board, this.#nodes);
     this.#histories = new EntryHistories(this.board, this.#nodes);
     const stepRequests = new StepRequests(this.board, this.#nodes);
+    this.#stepRequests = stepRequests;
     this.#time = new ClusterTime(this.board, this.#nodes, stepRequests);
     this.#recording = new RunRecording(this.board, (listener) => this.watch(listener));
     this.#eventRouter = new NodeEventRouter({
@@ -246,9 +250,11 @@ class Supervisor implements ClusterEngine {
     if (record !== null) await this.#recording.create(record);
     const nodes = [...this.#nodes.values()];
     const sound = await Promise.all(nodes.map((node) => this.#hasSoundData(node)));
+    const hasRunBefore = this.#folder.isComplete;
     await Promise.all([this.#folder.markComplete(), this.#pool.loaded]);
     this.#threads.onLoaded?.();
     await Promise.all(nodes.filter((_, at) => sound[at]).map((node) => node.start()));
+    if (hasRunBefore) this.#hastenElection();
     await this.#time.refresh();
     this.#recording.begin({ sinceStart: true });
     const promotions = new Promotions(this.#members, (task) => this.#enqueue(task));
@@ -314,9 +320,11 @@ class Supervisor implements ClusterEngine {
         await this.#time.maybeStopTimeDuring(() => this.#changeNodes(order));
         break;
       case 'stop':
-      case 'restart':
       case 'resume':
         await this.#changeNodes(order);
+        break;
+      case 'restart':
+        await this.#restart(order);
         break;
       case 'links':
         publishLinks(this.board, faultyLinksWith(this.board.view, order.settings));
@@ -346,6 +354,20 @@ class Supervisor implements ClusterEngine {
         return unreachable(order);
     }
     return [];
+  }
+
+  async #restart(order: NodeOrder): Promise<void> {
+    const hadMajority = hasRunningMajority(this.board.view);
+    await this.#changeNodes(order).finally(() => hadMajority || this.#hastenElection());
+  }
+
+  /** Nothing waits for the election, which a slow disk can hold up. */
+  #hastenElection(): void {
+    if (!this.#plan.fastFailover || this.#isElecting) return;
+    this.#isElecting = true;
+    void electPromptly(this.board, this.#stepRequests).finally(() => {
+      this.#isElecting = false;
+    });
   }
 
   async #changeNodes({ type, nodes }: NodeOrder): Promise<void> {
