@@ -14,12 +14,11 @@ import {
 } from '../../../src/programs/library/index.ts';
 import { Authority } from '../../helpers/certificates.ts';
 import { endWithTest } from '../../helpers/resources.ts';
-import { steadyTiming } from '../../helpers/timing.ts';
 import { missing } from '../../helpers/tools.ts';
 import { skip } from '../sentinel/engine.ts';
 
 const start = (t: TestContext, options: StartOptions = {}) =>
-  endWithTest(t, startCluster({ ...steadyTiming, primaryPort: 0, ...options }));
+  endWithTest(t, startCluster({ keepConnections: false, ...options }));
 
 function application(
   t: TestContext,
@@ -113,18 +112,25 @@ test("restarting all nodes fails with LETO_PORT_TAKEN if another program has tak
   assert.equal(await application(t, cluster).ping(), 'PONG');
 });
 
-test('the proxy to the leader works with a password and TLS', {
+test('the proxy to the leader works with a password and TLS, and admits only clients of the CA', {
   skip: missing('openssl'),
 }, async (t) => {
   const tls = await (await Authority.create(t)).identity('test');
-  const cluster = await start(t, { nodes: 1, password: 'p@ss', tls });
+  const cluster = await start(t, { nodes: 1, password: 'p@ss', tls, keepConnections: true });
   assert.match(cluster.primaryUrl, /^rediss:\/\/:p%40ss@127\.0\.0\.1:\d+$/);
   const redis = application(t, cluster, { tls: { ...tls, checkServerIdentity: () => undefined } });
   await redis.ping();
-  assert.throws(() => cluster.loseNextReply({ key: 'count' }), /under TLS; leave out/);
-  const lost = cluster.loseNextReply();
-  assert.equal(await redis.incr('count'), 2);
-  assert.deepEqual(await lost, []);
+  const lost = cluster.loseNextReply({ key: 'count' });
+  assert.deepEqual([await redis.incr('other'), await redis.incr('count')], [1, 2]);
+  assert.deepEqual(await lost, ['incr', 'count']);
+  const stranger = await (await Authority.create(t)).identity('stranger');
+  for (const login of [{ ca: tls.ca }, { ...stranger, ca: tls.ca }]) {
+    const options = {
+      tls: { ...login, checkServerIdentity: () => undefined },
+      retryStrategy: () => null,
+    };
+    await assert.rejects(application(t, cluster, options).ping(), /closed/);
+  }
 });
 
 test('the proxy to the leader shows its port in the cluster status, and holds that port until the cluster closes', async (t) => {
@@ -137,11 +143,4 @@ test('the proxy to the leader shows its port in the cluster status, and holds th
   await assert.rejects(start(t, { port: primaryPort, primaryPort }), /belongs to n1/);
   await cluster.close();
   assert.equal((await start(t, { nodes: 1, primaryPort })).primaryUrl, cluster.primaryUrl);
-});
-
-test('the proxy to the leader is off by default, and reading its URL throws an error naming the option to set', async (t) => {
-  const cluster = await endWithTest(t, startCluster({ nodes: 1 }));
-  assert.ok(!('primaryPort' in cluster.status()));
-  assert.throws(() => cluster.primaryUrl, /primaryPort: 0/);
-  assert.throws(() => cluster.loseNextReply(), /primaryPort: 0/);
 });

@@ -6,7 +6,7 @@ import type { NodeView } from '../../../src/core/control/index.ts';
 import type { Aim, FaultEnd } from '../../../src/engines/cluster/index.ts';
 import { askSentinels } from '../../../src/engines/cluster/primary/ask-sentinels.ts';
 import { ReplyLoss } from '../../../src/engines/cluster/primary/reply-loss.ts';
-import { EncryptedTap, RespTap } from '../../../src/engines/cluster/primary/taps.ts';
+import { Tap } from '../../../src/engines/cluster/primary/tap.ts';
 import { encodeReply, encodeRequest } from '../../../src/node/resp/index.ts';
 import { clusterView, nodeView } from '../../core/control/fixtures.ts';
 import { fakeRedis, replyOf } from './fakes.ts';
@@ -19,7 +19,7 @@ const refusal = new Error('ERR no');
 
 function tapped() {
   const loss = new ReplyLoss();
-  const tap = new RespTap(loss);
+  const tap = new Tap(loss, 7);
   const send = (lines: string) => {
     for (const line of lines.split('; ')) tap.sent(Buffer.from(encodeRequest(line.split(' '))));
   };
@@ -48,6 +48,8 @@ const exchanges: readonly (readonly [
   [onKey('b'), 'set a b; mset c 1 b 2', ['OK', 'OK'], 'mset c 1 b 2'],
   [onKey('b'), 'novel a b; novel b a', [1, 1], 'novel b a'],
   [{ commands: ['del'], key: 'b' }, 'del a; incr b; del b', [1, 1, 1], 'del b'],
+  [{ ...any, port: 7 }, 'incr a', [1], 'incr a'],
+  [{ ...any, port: 8 }, 'incr a; multi; incr a; exec', [1, 'OK', 'QUEUED', [2]], null],
   [any, 'setnx a 1', [0], 'setnx a 1, in vain'],
   [any, 'set reply off', ['OK'], 'set reply off'],
   [any, 'setnx a 1', [1], 'setnx a 1'],
@@ -136,26 +138,16 @@ test("a subscriber's confirmations and messages are not taken for the replies to
   assert.equal(loss.isArmed, false);
 });
 
-test('under TLS, a fault hits only a connection that is older than the fault', () => {
-  const loss = new ReplyLoss();
-  const [old, fresh] = [new EncryptedTap(loss), new EncryptedTap(loss)];
-  old.sent();
-  void loss.arm(any);
-  for (const tap of [fresh, fresh, old]) tap.sent();
-  assert.deepEqual(
-    [old, fresh].map((tap) => tap.received(Buffer.of(1)).length),
-    [0, 1],
-  );
-});
-
 test('the oldest fault is used first, an owner closes only its own, and a reset ends all', async () => {
-  const loss = new ReplyLoss();
+  const { loss, tap, send, reply } = tapped();
   const faults = ['a', 'a', 'b'].map((owner) => loss.arm(any, owner));
-  loss.takeUnseen()?.(7);
+  send('incr a');
+  reply(1);
+  tap.reportHit?.();
   loss.close('a');
   loss.disarmAll();
   assert.deepEqual(await Promise.all(faults), [
-    { hit: [], clientPort: 7 },
+    { hit: ['incr', 'a'], didNothing: false, port: 7 },
     { hit: 'closed' },
     { hit: 'reset' },
   ]);

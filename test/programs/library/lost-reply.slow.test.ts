@@ -1,5 +1,5 @@
 /**
- * Tests that `loseNextReply()` behaves the same through `client()` and `primaryUrl`, on both our Raft cluster and real
+ * Tests that `loseNextReply()` behaves the same through `primaryUrl` and an endpoint, on both our Raft cluster and real
  * Redis with Sentinel.
  */
 
@@ -10,18 +10,18 @@ import { type Cluster, startCluster } from '../../../src/programs/library/index.
 import { skip } from '../../engines/sentinel/engine.ts';
 import { until } from '../../helpers/leto.ts';
 import { endWithTest, fileScope } from '../../helpers/resources.ts';
-import { collectWarnings } from './warnings.ts';
 
 const scope = fileScope();
 const noRetry = { retryStrategy: () => null };
+const missed = (message: RegExp) => ({ code: 'LETO_FAULT_MISSED', message });
 const closed = /connection.*close/i;
 const increment = "return redis.call('INCR', KEYS[1])";
 
 const ways = [
-  { engine: 'raft', way: 'primaryUrl', primaryPort: 0 },
-  { engine: 'raft', way: 'client()' },
-  { engine: 'sentinel', way: 'primaryUrl', primaryPort: 0 },
-  { engine: 'sentinel', way: 'client()' },
+  { engine: 'raft', way: 'primaryUrl' },
+  { engine: 'raft', way: 'endpoint' },
+  { engine: 'sentinel', way: 'primaryUrl' },
+  { engine: 'sentinel', way: 'endpoint' },
 ] as const;
 
 type Open = (options?: RedisOptions) => Redis;
@@ -29,12 +29,12 @@ type Open = (options?: RedisOptions) => Redis;
 const clusters = new Map<object, Promise<Cluster>>();
 
 /**
- * Runs a test once for each engine (Raft or Redis Sentinel) and each way to connect (`client()` or `primaryUrl`). Tests
+ * Runs a test once for each engine (Raft or Redis Sentinel) and each way to connect (`primaryUrl` or an endpoint). Tests
  * of the same combination share a cluster.
  */
 function check(
   title: string,
-  run: (open: Open, cluster: Cluster, warnings: readonly string[]) => Promise<void>,
+  run: (open: Open, cluster: Pick<Cluster, 'loseNextReply' | 'reset'>) => Promise<void>,
 ): void {
   for (const each of ways) {
     const { way, ...options } = each;
@@ -45,14 +45,14 @@ function check(
       clusters.set(each, starting);
       const cluster = await starting;
       await cluster.reset();
-      const create = (given: RedisOptions) =>
-        way === 'client()'
-          ? cluster.client(given)
-          : endWithTest(t, new Redis(cluster.primaryUrl, given as object));
+      const endpoint = way === 'endpoint' ? await cluster.endpoint() : null;
+      const url = endpoint?.url ?? cluster.primaryUrl;
       await run(
-        (given = {}) => endWithTest(t, create(given)).on('error', () => {}),
-        cluster,
-        collectWarnings(t),
+        (given = {}) => endWithTest(t, new Redis(url, given as object)).on('error', () => {}),
+        {
+          loseNextReply: (aim) => (endpoint ?? cluster).loseNextReply(aim),
+          reset: () => cluster.reset(),
+        },
       );
     });
   }
@@ -223,135 +223,114 @@ for (const protocol of [2, 3] as const)
   );
 
 check(
-  'a fault without `consumer` hits a named command that ends empty, and warns',
-  async (open, cluster, warnings) => {
+  'with `consumer: false`, a fault that hits a named command that ends empty has missed',
+  async (open, cluster) => {
     const redis = open();
     await send(redis, 'xgroup create s g $ mkstream');
-    const lines = ['brpop q 0.01', 'xread streams s 0', 'xreadgroup group g me streams s >'];
-    for (const line of lines) {
+    for (const line of ['brpop q 0.01', 'xread streams s 0', 'xreadgroup group g me streams s >']) {
       const [command = ''] = line.split(' ');
-      const lost = cluster.loseNextReply({ command });
+      const lost = cluster.loseNextReply({ command, consumer: false });
       await assert.rejects(send(open(noRetry), line), closed);
-      assert.equal((await lost).join(' '), line);
+      await assert.rejects(lost, missed(/found no item.*consumer: true/));
     }
-    await until(() => warnings.length === lines.length);
-    for (const text of warnings) assert.match(text, /found no item.*consumer: true/);
   },
 );
 
 check(
-  'a fault without `consumer` passes over a named command that already waits, and warns',
-  async (open, cluster, warnings) => {
+  'with `consumer: false`, a fault that passes over a named command that already waits has missed',
+  async (open, cluster) => {
     const [consumer, producer] = [open(), open()];
     const first = consumer.brpop('jobs', 0);
     await untilBlocked(producer);
-    const lost = cluster.loseNextReply({ command: 'brpop' });
+    const lost = cluster.loseNextReply({ command: 'brpop', consumer: false });
     await producer.lpush('jobs', 'a', 'b', 'c');
     assert.deepEqual(await first, ['jobs', 'a']);
     assert.deepEqual(await consumer.brpop('jobs', 0), ['jobs', 'c']);
-    await lost;
-    await until(() => /already waiting.*consumer: true/.test(String(warnings)));
+    await assert.rejects(lost, missed(/already waiting.*consumer: true/));
   },
 );
 
-check(
-  'a fault without `command` passes over a BRPOP that already waits',
-  async (open, cluster, warnings) => {
-    const [consumer, producer] = [open(noRetry), open()];
-    const popped = consumer.brpop('jobs', 'other', 0);
-    await untilBlocked(producer);
-    const lost = cluster.loseNextReply({ key: 'other' });
-    await producer.rpush('jobs', 'a');
-    assert.deepEqual(await popped, ['jobs', 'a']);
-    await assert.rejects(consumer.brpop('other', 0.01), closed);
-    assert.deepEqual(await lost, ['brpop', 'other', '0.01']);
-    await until(() => warnings.some((text) => /hit brpop, which found no item/.test(text)));
-  },
-);
-
-check(
-  'loseNextReply() warns when it hits a command that did nothing, or a read that it does not name',
-  async (open, cluster, warnings) => {
-    const redis = open();
-    await redis.set('lock', 'taken');
-    const harmless = ['set lock b nx', 'setnx lock b', 'rpop jobs', 'zpopmin ranks'];
-    for (const line of [
-      ...harmless,
-      'set free a nx',
-      'set new a get',
-      'eval return 0',
-      'get lock',
-    ]) {
-      const [command = ''] = line.split(' ');
-      await Promise.all([cluster.loseNextReply({ command }), send(redis, line)]);
-    }
-    await Promise.all([cluster.loseNextReply({ key: 'lock' }), redis.exists('lock')]);
-    await until(() => warnings.length > harmless.length);
-    assert.deepEqual(
-      warnings.map((text) => /hit (\w+, which \w+)/.exec(text)?.[1]),
-      [...harmless.map((line) => `${line.split(' ')[0]}, which found`), 'exists, which only'],
-    );
-  },
-);
-
-check(
-  'loseNextReply() warns of each command name that the cluster does not know',
-  async (open, cluster, warnings) => {
-    const lost = cluster.loseNextReply({ command: ['Subscribe', 'incrr', 'client|list', 'incr'] });
-    await until(() => warnings.length > 1);
-    assert.deepEqual(
-      warnings.map((text) => /can never hit "(.*)"/.exec(text)?.[1]),
-      ['incrr', 'client|list'],
-    );
-    await Promise.all([open().incr('count'), lost]);
-    cluster.loseNextReply({ command: 'multi' });
-    await until(() => /can never hit multi.*name 'exec'/.test(String(warnings)));
-  },
-);
-
-check(
-  'reset() cancels a pending loseNextReply(), whose promise rejects',
-  async (open, cluster, warnings) => {
-    const redis = open();
-    cluster.loseNextReply();
-    const lost = cluster.loseNextReply({ command: 'incr', key: 'a' });
-    await cluster.reset();
-    await assert.rejects(lost, /no incr on the key "a" took effect before the cluster was reset/);
-    assert.equal(await redis.incr('a'), 1);
-    assert.equal(
-      warnings.filter((text) => /at .*lost-reply.* lost no reply before/.test(text)).length,
-      2,
-    );
-  },
-);
-
-test('a fault without `command` warns when it hits client() instead of a client of primaryUrl', async (t) => {
-  const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
-  const [own, application] = [cluster.client(), endWithTest(t, new Redis(cluster.primaryUrl))];
-  const warnings = collectWarnings(t);
-  await Promise.all([cluster.loseNextReply({}), application.incr('balance')]);
-  await Promise.all([cluster.loseNextReply({ command: 'incr' }), own.incr('balance')]);
-  await Promise.all([cluster.loseNextReply({}), own.get('balance')]);
-  await Promise.all([cluster.loseNextReply({ key: 'balance' }), own.strlen('balance')]);
-  await until(() => warnings.length >= 2);
-  assert.deepEqual(
-    warnings.map((text) => /hit (\w+) from cluster\.client\(\).*\{ command: /.exec(text)?.[1]),
-    ['get', 'strlen'],
-  );
+check('a fault without `command` passes over a BRPOP that already waits', async (open, cluster) => {
+  const [consumer, producer] = [open(noRetry), open()];
+  const popped = consumer.brpop('jobs', 'other', 0);
+  await untilBlocked(producer);
+  const lost = cluster.loseNextReply({ key: 'other' });
+  await producer.rpush('jobs', 'a');
+  assert.deepEqual(await popped, ['jobs', 'a']);
+  await assert.rejects(consumer.brpop('other', 0.01), closed);
+  await assert.rejects(lost, missed(/hit brpop, which found no item/));
 });
 
-test('loseNextReply() drops only one reply when two clients send commands concurrently', async (t) => {
-  const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
-  const clients = [cluster.client(), endWithTest(t, new Redis(cluster.primaryUrl))];
+check(
+  'a fault has missed if it hits a command that did nothing, or a read that it does not name',
+  async (open, cluster) => {
+    const redis = open();
+    await redis.set('lock', 'taken');
+    const lose = (line: string) =>
+      Promise.all([
+        cluster.loseNextReply({ command: line.split(' ', 1), consumer: false }),
+        send(redis, line),
+      ]);
+    for (const line of ['set lock b nx', 'setnx lock b', 'rpop jobs', 'zpopmin ranks']) {
+      await assert.rejects(lose(line), missed(/which found no item or changed nothing/));
+      await redis.ping();
+    }
+    for (const line of ['set free a nx', 'set new a get', 'eval return 0', 'get lock'])
+      await lose(line);
+    const lost = cluster.loseNextReply({ key: 'lock' });
+    await redis.exists('lock');
+    await assert.rejects(lost, missed(/hit exists, which only reads/));
+  },
+);
+
+check('a fault with a name that it can never hit rejects at once', async (_, cluster) => {
+  for (const [command, message] of [
+    [['Subscribe', 'incrr', 'incr'], /can never hit "incrr"/],
+    ['client|list', /can never hit "client\|list"/],
+    ['multi', /can never hit multi.*name 'exec'/],
+  ] as const)
+    await assert.rejects(cluster.loseNextReply({ command }), missed(message));
+});
+
+check(
+  'reset() fails once for a miss that the test has not seen, and still resets',
+  async (open, cluster) => {
+    const redis = open();
+    const scenes = {
+      'can never hit "incby"': () => void cluster.loseNextReply({ command: 'incby' }),
+      'hit get, which only reads': () => void cluster.loseNextReply(),
+      'no incr on the key "b" took effect before the cluster was reset': () =>
+        void cluster.loseNextReply({ command: 'incr', key: 'b' }).catch(() => {}),
+    };
+    for (const [problem, arm] of Object.entries(scenes)) {
+      arm();
+      assert.deepEqual([await redis.get('a'), await redis.incr('a')], [null, 1]);
+      await assert.rejects(cluster.reset(), missed(new RegExp(`at .*lost-reply.* ${problem}`)));
+    }
+    await cluster.reset();
+  },
+);
+
+test('a fault without `command` has missed when it hits client(), and each fault hits only one client', async (t) => {
+  const cluster = await endWithTest(t, startCluster({ nodes: 1 }));
+  const own = cluster.client();
+  await Promise.all([cluster.loseNextReply({ command: 'get' }), own.get('balance')]);
+  for (const aim of [{}, { key: 'balance' }]) {
+    const lost = cluster.loseNextReply(aim);
+    await own.get('balance');
+    await assert.rejects(lost, missed(/hit get from cluster\.client\(\).*\{ command: /));
+  }
+  const urls = [cluster.primaryUrl, (await cluster.endpoint()).url];
+  const clients = urls.map((url) => endWithTest(t, new Redis(url)));
   for (let round = 1; round <= 5; round += 1) {
     cluster.loseNextReply();
     await Promise.all(clients.map((client) => client.incr('count')));
-    assert.equal(await clients[0]?.get('count'), String(3 * round));
+    assert.equal(await own.get('count'), String(3 * round));
   }
 });
 
-test('loseNextReply() throws on invalid options, and its promise rejects if the cluster closes first', async (t) => {
-  const cluster = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
+test('loseNextReply() throws on invalid options, and close() fails if no reply was lost', async (t) => {
+  const cluster = await endWithTest(t, startCluster({ nodes: 1 }));
   for (const [aim, message] of [
     [{ comand: 'incr' }, /no option comand; the nearest is command/],
     [{ command: 'incr a' }, /it must be a command's name/],
@@ -363,13 +342,14 @@ test('loseNextReply() throws on invalid options, and its promise rejects if the 
   ] as const)
     assert.throws(() => cluster.loseNextReply(aim as never), message);
   const lost = cluster.loseNextReply();
-  await cluster.close();
-  await assert.rejects(lost, { code: 'LETO_CLUSTER_GONE' });
+  await assert.rejects(cluster.close(), missed(/before the cluster was closed/));
+  await assert.rejects(lost, missed(/before the cluster was closed/));
+  await assert.rejects(cluster.kill('n1'), { code: 'LETO_CLUSTER_GONE' });
 });
 
 test('loseNextReply() checks the names of writes without a COMMAND that MONITOR would show', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1 }));
-  const redis = cluster.client().on('error', () => {});
+  const redis = endWithTest(t, new Redis(cluster.primaryUrl));
   const direct = endWithTest(t, new Redis(cluster.node('n1').url));
   const monitor = endWithTest(t, await direct.monitor());
   const seen: string[] = [];

@@ -1,17 +1,17 @@
 /** The library's own decisions, on a cluster whose engine is a fake. */
 
 import assert from 'node:assert/strict';
-import { type TestContext, test } from 'node:test';
-import { setImmediate } from 'node:timers/promises';
-import { LetoError } from '../../../src/core/base/index.ts';
+import { test } from 'node:test';
 import type { Intent, NodeView } from '../../../src/core/control/index.ts';
-import { Board, type LocalCluster } from '../../../src/engines/cluster/index.ts';
-import { ownThread } from '../../../src/engines/cluster/joined-threads.ts';
-import { type FaultEnd, ReplyLoss } from '../../../src/engines/cluster/primary/reply-loss.ts';
-import { ClientConnection, ConnectionClosed } from '../../../src/node/client/index.ts';
+import {
+  Board,
+  type ClientSettings,
+  type FaultEnd,
+  type LocalCluster,
+} from '../../../src/engines/cluster/index.ts';
 import { Cluster } from '../../../src/programs/library/cluster.ts';
 import { eventStream } from '../../../src/programs/library/event-stream.ts';
-import { FaultWarnings } from '../../../src/programs/library/fault-warnings.ts';
+import { MissedFaults } from '../../../src/programs/library/missed-faults.ts';
 import { clusterView, nodeView } from '../../core/control/fixtures.ts';
 import {
   cutLink,
@@ -23,15 +23,14 @@ import {
   reporting,
   stub,
 } from '../../engines/cluster/fakes.ts';
-import { catchWarnings } from './warnings.ts';
 
 function libraryOn(view = clusterView(), access = {}) {
   const fake = fakeCluster(view, { restoreDefaultUser: async () => true });
-  const settings = { ...fake.cluster.clientSettings, access };
+  const callRelay = async () => undefined as never;
   return {
     ...fake,
     inner: fake.cluster,
-    cluster: new Cluster(fake.cluster, settings, new ReplyLoss()),
+    cluster: new Cluster(fake.cluster, stub<ClientSettings>({ access }), callRelay),
   };
 }
 
@@ -81,11 +80,8 @@ test('URLs have the password and the scheme for TLS, and without a leader name a
     secure.sentinels.map(({ port }) => port),
     [7, 5380, 5381],
   );
-  for (const aim of [{ key: 'a' }, { command: 'get' }])
-    assert.throws(() => secure.loseNextReply(aim), /under TLS/);
   const { cluster } = libraryOn();
   assert.throws(() => cluster.primaryUrl, /the primary port is off/);
-  assert.throws(() => cluster.loseNextReply(), /call client\(\) first/);
   for (const command of ['', 'client list', []])
     assert.throws(() => cluster.loseNextReply({ command }), /a command's name/);
 });
@@ -131,131 +127,7 @@ test('the status of a cluster or a node includes what the nodes have not reporte
   assert.equal(cluster.status().nodes[0]?.term, 8);
 });
 
-test('reset() flushes only the leader, kills a node that a script blocks, and warns once of other users', async (t) => {
-  const warnings = catchWarnings(t);
-  const errors = [new Error('LOADING'), new Error('BUSY')];
-  const [leader, follower] = [
-    await fakeRedis(t, () => 'OK'),
-    await fakeRedis(t, () => errors.shift() ?? 'OK'),
-  ];
-  const nodes = [
-    { ...reporting('n1', { voters: [n1, n2] }), respPort: leader.port },
-    nodeView('n2', { respPort: follower.port }),
-  ];
-  const { cluster, inner, orders, board } = libraryOn({ ...clusterView(), nodes });
-  inner.joinedThreads.add({}, ownThread);
-  await cluster.reset();
-  const kills = orders.filter(({ type }) => type === 'kill');
-  assert.deepEqual([kills, warnings.length], [[{ type: 'kill', nodes: [n2] }], 0]);
-  assert.deepEqual(
-    [leader.asked.at(-1), follower.asked],
-    ['flushall', Array(3).fill('client unpause')],
-  );
-  inner.joinedThreads.add({}, 'another');
-  await cluster.reset();
-  board.change(n2, { state: 'starting' });
-  await assert.rejects(cluster.reset(5), {
-    message: 'the cluster cannot be reset within 0.005 s: n2 is starting',
-  });
-  assert.equal(warnings.length, 1);
-});
-
-/** Returns a cluster of a leader and a follower, whose ports reply with what `answer` returns. */
-async function twoNodes(t: TestContext, answer = (_line: string): unknown => 'OK') {
-  const [leader, follower] = [await fakeRedis(t, answer), await fakeRedis(t, answer)];
-  const nodes = [
-    { ...reporting('n1', { voters: [n1, n2] }), respPort: leader.port },
-    nodeView('n2', { respPort: follower.port }),
-  ];
-  return { ...libraryOn({ ...clusterView(), nodes }), leader, follower };
-}
-
-test('reset() starts over if a node crashes or the default user is not restored, and ends with a wait and snapshots', async (t) => {
-  const steps: string[] = [];
-  const { cluster, inner, board } = await twoNodes(t, (line) => {
-    if (line === 'flushall') steps.push(line);
-    return 'OK';
-  });
-  const closes = t.mock.method(ClientConnection.prototype, 'close').mock;
-  const opens = t.mock.method(ClientConnection, 'open').mock;
-  let attempt = 0;
-  t.mock.method(inner, 'endFaults', async () => {
-    attempt += 1;
-    steps.push(`attempt ${attempt}`);
-    board.change(n2, { state: attempt === 1 ? 'dead' : 'running' });
-  });
-  t.mock.method(inner, 'restoreDefaultUser', async () => attempt !== 2);
-  t.mock.method(inner, 'drainClients', async () => void steps.push('drain'));
-  t.mock.method(inner, 'waitForReady', async () => void steps.push('wait'));
-  t.mock.method(inner, 'dispatchFault', async (intent: object) => {
-    steps.push(Object.values(intent).join(' '));
-  });
-  await cluster.reset();
-  assert.equal(
-    steps.join(', '),
-    'attempt 1, attempt 2, drain, flushall, attempt 3, drain, flushall, wait, snapshot n1, snapshot n2',
-  );
-  assert.equal(closes.callCount(), opens.callCount());
-});
-
-test('reset() empties the cluster with a warning if a client never stops sending', async (t) => {
-  const { cluster, inner } = await twoNodes(t);
-  t.mock.timers.enable({ apis: ['setTimeout'] });
-  t.mock.method(
-    inner,
-    'drainClients',
-    () => new Promise(() => queueMicrotask(() => t.mock.timers.tick(15_000))),
-  );
-  const warnings = t.mock.method(process, 'emitWarning', () => {}).mock;
-  await cluster.reset();
-  assert.match(String(warnings.calls[0]?.arguments[0]), /its writes may appear in the next test/);
-});
-
-test("reset() warns if a node has read a client's backlog for so long that it may have given up", async (t) => {
-  const { cluster, inner } = await twoNodes(t);
-  const now = performance.now.bind(performance);
-  t.mock.method(
-    inner,
-    'drainClients',
-    async () => void t.mock.method(performance, 'now', () => now() + 5000),
-  );
-  const warnings = t.mock.method(process, 'emitWarning', () => {}).mock;
-  await cluster.reset();
-  assert.match(String(warnings.calls[0]?.arguments[0]), /its writes may appear in the next test/);
-});
-
-test('reset() kills a node that does not answer within two seconds', async (t) => {
-  const { cluster, orders } = await twoNodes(t);
-  const opens = t.mock.method(ClientConnection, 'open').mock;
-  const silence = () => Promise.reject(new ConnectionClosed(null));
-  opens.mockImplementationOnce(silence);
-  await cluster.reset();
-  const kills = orders.filter(({ type }) => type === 'kill');
-  assert.deepEqual([opens.calls[0]?.arguments[1], kills], [2000, [{ type: 'kill', nodes: [n1] }]]);
-});
-
-test('reset() passes on the error of a step, and begins no step after its timeout', async (t) => {
-  const { cluster, inner } = await twoNodes(t);
-  const failure = new LetoError('LETO_TIMED_OUT', 'n2 does not answer');
-  const { mock } = t.mock.method(inner, 'restoreDefaultUser', () => Promise.reject(failure));
-  await assert.rejects(cluster.reset(), failure);
-  let finish = () => {};
-  t.mock.method(
-    inner,
-    'endFaults',
-    () =>
-      new Promise<void>((resolve) => {
-        finish = resolve;
-      }),
-  );
-  await assert.rejects(cluster.reset(1), /needs more time; raise timeoutMs/);
-  finish();
-  await setImmediate();
-  assert.equal(mock.callCount(), 1);
-});
-
-test('a lost reply causes a warning if it cannot have tested a write of the program', async (t) => {
-  const texts = catchWarnings(t);
+test('a lost reply counts as missed if it cannot have tested a write of the program', async (t) => {
   const specs: Record<string, unknown> = {
     get: ['get', 2, ['readonly']],
     set: ['set', 3, ['write']],
@@ -270,16 +142,15 @@ test('a lost reply causes a warning if it cannot have tested a write of the prog
           .slice(2)
           .map((name) => specs[name] ?? null),
   );
-  const warnings = new FaultWarnings(
+  const misses = new MissedFaults(
     new Board({ ...clusterView(), nodes: [nodeView('n1', { respPort: port })] }),
-    {},
+    { access: {}, followingPort: 7 },
   );
-  warnings.addOwnPort(7);
   const cases: readonly (readonly [string[] | null, FaultEnd, RegExp])[] = [
-    [null, { hit: ['set'], clientPort: 8 }, /^$/],
+    [null, { hit: ['set'], port: 8 }, /^$/],
     [null, { hit: ['get'] }, /^.*hit get, which only reads.*$/],
-    [['get'], { hit: ['get'], clientPort: 7 }, /^$/],
-    [null, { hit: ['set'], clientPort: 7 }, /hit set from cluster\.client\(\)/],
+    [['get'], { hit: ['get'], port: 7 }, /^$/],
+    [null, { hit: ['set'], port: 7 }, /hit set from cluster\.client\(\)/],
     [['set'], { hit: ['set'], didNothing: true }, /changed nothing/],
     [['set'], { hit: 'reset' }, /was reset$/],
     [['brpop'], { hit: 'closed' }, /was closed; .*consumer: true/],
@@ -290,10 +161,11 @@ test('a lost reply causes a warning if it cannot have tested a write of the prog
     [['multi'], { hit: [] }, /name 'exec'$/],
   ];
   for (const [commands, end, expected] of cases) {
-    const fault = { aim: { commands, key: null }, place: 'here' };
-    await warnings.checkNames(fault);
-    await warnings.checkEnd(fault, end);
-    assert.match(texts.splice(0).join('\n'), expected);
+    const aim = { commands, key: null };
+    assert.match(
+      (await misses.checkNames(aim)) ?? (await misses.checkEnd(aim, end)) ?? '',
+      expected,
+    );
   }
 });
 

@@ -113,6 +113,7 @@ export class CommandWatch {
     const splitter = new CommandSplitter(this.#address.port);
     const own = new Set<SeenCommand>();
     let isOpen = true;
+    this.#activeAtMs = performance.now();
     return {
       split: (chunk) =>
         Iterator.from(isOpen ? splitter.split(chunk) : []).map(({ bytes, command }) =>
