@@ -59,6 +59,7 @@ export { CommandParts, CommandSplitter, decodePart, encodePart } from './machine
 export { entryFailure } from './machine/entry-failure.ts';
 export {
   forwardedSessionPrefix,
+  librarySessionPrefix,
   type SessionSerial,
   sessionIdBytesMax,
 } from './machine/sessions.ts';

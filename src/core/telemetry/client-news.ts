@@ -2,7 +2,7 @@
 
 import { type ByteString, printable } from '../base/index.ts';
 import { type ClientSide, hiddenText, type StoreSample } from '../control/index.ts';
-import { forwardedSessionPrefix } from '../kv/index.ts';
+import { forwardedSessionPrefix, librarySessionPrefix } from '../kv/index.ts';
 import type { Replica } from '../replica/index.ts';
 import { ClientRequests, describeEnd } from './client-requests.ts';
 import { shownPairOf } from './find-keys.ts';
@@ -61,7 +61,9 @@ export class ClientNews {
     const { sessions } = this.#replica.machine;
     if (this.#hideValues || sessions.size > sampledSessionsMax) return [];
     return [...sessions.values()]
-      .filter(({ id }) => !id.startsWith(forwardedSessionPrefix))
+      .filter(
+        ({ id }) => !id.startsWith(forwardedSessionPrefix) && !id.startsWith(librarySessionPrefix),
+      )
       .map(({ id, serial, reply }) => ({
         id: printable(id, charsMax.key),
         serial,

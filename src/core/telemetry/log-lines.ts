@@ -13,6 +13,7 @@ import {
   decodeTime,
   findCommand,
   forwardedSessionPrefix,
+  librarySessionPrefix,
   longCopyBytesMin,
   onlyKeys,
   transactionWords,
@@ -96,8 +97,8 @@ function describeCommand(
   hideValues: boolean,
 ): string {
   const isForwarded = session?.id.startsWith(forwardedSessionPrefix);
-  const sessionText =
-    session && !isForwarded ? `session ${argumentText(session.id)} #${session.serial}: ` : '';
+  const isShown = session && !isForwarded && !session.id.startsWith(librarySessionPrefix);
+  const sessionText = isShown ? `session ${argumentText(session.id)} #${session.serial}: ` : '';
   const prefix = `${sessionText}${database === 0 ? '' : `database ${database}: `}`;
   const commands = transactionWords(spec.name, args);
   const textOf = hideValues ? keysText : wordsText;

@@ -9,15 +9,18 @@ import type { Redis, RedisOptions } from 'ioredis';
 import { badOption } from '../../core/base/index.ts';
 import { type FollowerMode, isSupported } from '../../core/control/index.ts';
 import { type Board, delay } from '../../engines/cluster/index.ts';
-import { closedMessage, leaderConnector } from './leader-connector.ts';
+import { type Command, effectOf, nameOf } from './command-effects.ts';
+import { closedMessage, leaderConnector, leaderStateOf } from './leader-connector.ts';
 import {
-  type Command,
-  isRefusal,
-  nameOf,
+  isReplyError,
   type QueuedCommand,
   resendIfRefused,
   UnansweredCommands,
 } from './unanswered-commands.ts';
+import { type Tag, WriteSessions } from './write-sessions.ts';
+
+type SendRaft = (args: Command['args'], stream?: Stream) => Promise<unknown>;
+type Stream = NonNullable<Parameters<Redis['sendCommand']>[1]>;
 
 /** The shortest time between two connections of a client. A leader refuses writes throughout a transfer. */
 const reconnectIntervalMs = 20;
@@ -71,15 +74,15 @@ export class FollowingClients {
 
   #create(options: RedisOptions): Redis {
     const { default: Client, AbstractConnector } = loadIoredis();
-    const unanswered = new UnansweredCommands(() => client.stream, null);
+    const isDefaultUser = (options.username || 'default') === 'default';
+    const sessions = new WriteSessions(isSupported(this.#board.view, 'raft'), isDefaultUser);
+    const unanswered = new UnansweredCommands(() => client.stream, sessions);
     let interval = Promise.resolve();
-    const Connector = leaderConnector(AbstractConnector, this.#board, {
+    const Connector = leaderConnector(AbstractConnector, this.#board, this.#port, {
       beforeConnect: async () => {
         await Promise.all([interval, isSubscribed(client) || this.#untilResubscribed()]);
         interval = delay(reconnectIntervalMs);
       },
-      relayPort: () => this.#port,
-      onRelayed: () => {},
       onClose: (stream) => {
         // A client that was made from a copy of this one's options shares the connector.
         if (stream !== client.stream) return;
@@ -95,7 +98,7 @@ export class FollowingClients {
       set() {},
       enumerable: true,
     });
-    this.#intercept(client, unanswered);
+    this.#intercept(client, unanswered, sessions);
     resendOnlyOnce(client, unanswered);
     // Libraries duplicate a client for pub/sub and blocking commands.
     client.duplicate = (override) => this.#create({ ...client.options, ...override }) as never;
@@ -104,37 +107,52 @@ export class FollowingClients {
     return client.on('error', () => {});
   }
 
-  #intercept(client: Redis, unanswered: UnansweredCommands): void {
+  #intercept(client: Redis, unanswered: UnansweredCommands, sessions: WriteSessions): void {
     const send = client.sendCommand.bind(client);
-    const laterStream = {
-      isPipeline: true,
-      destination: { redis: client },
-      write: (bytes: string | Buffer) => client.stream.write(bytes),
+    const { Command } = loadIoredis();
+    // The library's own commands are neither tracked nor resent.
+    const sendRaft: SendRaft = (args, stream) =>
+      send(new Command('raft', args), stream) as Promise<unknown>;
+    const laterStream = streamOf(client, (bytes) => client.stream.write(bytes));
+    // A pipeline counts the writes to its stream, so a tag and its command must make one.
+    const taggedStream = ({ args, isUsers }: Tag, pipeline?: Stream) => {
+      let tagBytes: string | Buffer = '';
+      const tagStream = streamOf(client, (bytes) => (tagBytes = bytes));
+      sendRaft(['session', ...args], tagStream).catch((error) => {
+        if (isReplyError(error) && !isUsers) sessions.noteRefusedTag(error);
+      });
+      return streamOf(client, (bytes) =>
+        (pipeline ?? client.stream).write(joined(tagBytes, bytes)),
+      );
     };
+    // In a handshake, ioredis 5 lets commands such as PUBLISH overtake its queue, unless they name a stream.
+    const waitingStream = ({ name }: Command) =>
+      client.status === 'connect' && !handshake.test(name) ? laterStream : undefined;
     let prepared: unknown = null;
     client.sendCommand = (command, pipeline) => {
       if (nameOf(command).endsWith('subscribe')) this.#subscribers.add(client);
       unanswered.add(command);
-      const isWritten = client.status === 'ready' && client.stream.writable;
-      if (isWritten) {
-        if (prepared !== client.stream) this.#keepOrder(send);
-        prepared = client.stream;
-        unanswered.write({ command, select: client.condition?.select ?? 0 });
-      }
-      // In a handshake, ioredis 5 lets commands such as PUBLISH overtake its queue, unless they name a stream.
-      const mustWait = client.status === 'connect' && !handshake.test(command.name);
-      const result = send(command, pipeline ?? (mustWait ? (laterStream as never) : undefined));
-      // Only now has a script chosen between EVAL and EVALSHA.
-      if (isWritten) unanswered.watchForLoss(command);
-      return result;
+      if (client.status === 'ready') leaveLostLeader(client, command, sessions);
+      if (client.status !== 'ready' || !client.stream.writable)
+        return send(command, pipeline ?? waitingStream(command));
+      if (prepared !== client.stream) this.#keepOrder(sendRaft, unanswered, sessions);
+      prepared = client.stream;
+      const tag = unanswered.write({ command, select: client.condition?.select ?? 0 });
+      return send(command, tag ? taggedStream(tag, pipeline) : pipeline);
     };
   }
 
   /** Asks the node to refuse all writes that follow a refused one, even if it leads again by then. */
-  #keepOrder(send: Redis['sendCommand']): void {
+  #keepOrder(sendRaft: SendRaft, unanswered: UnansweredCommands, sessions: WriteSessions): void {
     if (!isSupported(this.#board.view, 'raft')) return;
-    const command = new (loadIoredis().Command)('raft', ['follower', this.#follower, 'forwarder']);
-    (send(command) as Promise<unknown>).catch(() => {});
+    sendRaft(['follower', this.#follower, 'forwarder']).then(
+      () => {
+        sessions.noteGreeting(true);
+        // A node that forwards commands may find a leader for a later one.
+        if (this.#follower !== 'proxy') unanswered.noteOrderIsKept();
+      },
+      (error) => isReplyError(error) && sessions.noteGreeting(false),
+    );
   }
 
   /** Lets subscribers reach a new leader first, so that they hear what the other clients publish there. */
@@ -145,15 +163,36 @@ export class FollowingClients {
 }
 
 /**
- * If both `UnansweredCommands` and `reconnectOnError` resent a command, it would take effect twice. So the former resends
- * what a follower refused, and the latter what got any other error.
+ * A write to a leader that is known to be lost would only become uncertain. This makes ioredis queue it for the next
+ * connection instead. After a half-close, the replies that are on their way still arrive.
  */
+function leaveLostLeader(client: Redis, command: Command, sessions: WriteSessions): void {
+  const state = leaderStateOf(client.stream);
+  // ioredis writes a pipeline either completely or not at all.
+  const isMidPipeline = (command as { pipelineIndex?: number }).pipelineIndex;
+  if (state === 'running' || isMidPipeline || !client.options.enableOfflineQueue) return;
+  const mayResend = sessions.isAvailable && effectOf(command) !== 'unlogged';
+  if (state === 'gone' || !mayResend) client.stream.end();
+}
+
+/** Returns a stream that ioredis takes for that of a pipeline, and so writes the bytes of a command to. */
+function streamOf(client: Redis, write: (bytes: string | Buffer) => unknown): Stream {
+  return { isPipeline: true, destination: { redis: client }, write } as never;
+}
+
+function joined(first: string | Buffer, second: string | Buffer): string | Buffer {
+  if (typeof first === 'string' && typeof second === 'string') return first + second;
+  return Buffer.concat([Buffer.from(first), Buffer.from(second)]);
+}
+
+/** A command that the user's `reconnectOnError` resends is a new one, so it is asked only where that is safe. */
 function resendOnlyOnce(client: Redis, unanswered: UnansweredCommands): void {
   const handleError = client.handleReconnection.bind(client);
   client.handleReconnection = (error, item) => {
-    if (isRefusal(error) || unanswered.isResending) return item.command.reject(error);
+    const command = item.command as Command;
+    if (!unanswered.mayLeaveToIoredis(command, error)) return command.reject(error);
     handleError(error, item);
-    unanswered.leaveToIoredis(item.command as Command);
+    unanswered.leaveToIoredis(command);
   };
 }
 
@@ -169,9 +208,11 @@ function requeue(client: Redis, unanswered: UnansweredCommands): void {
   }
   if (client.status !== 'ready') return;
   client.commandQueue.clear();
-  for (const queued of unanswered.takeForResend().reverse()) {
-    if (client.options.autoResendUnfulfilledCommands)
-      internals(client).offlineQueue.unshift(queued);
+  // Libraries recognize by `closedMessage` that they have disconnected a blocked client themselves.
+  const isResending =
+    client.options.autoResendUnfulfilledCommands && !internals(client).manuallyClosing;
+  for (const queued of unanswered.takeForResend(Boolean(isResending)).reverse()) {
+    if (isResending) internals(client).offlineQueue.unshift(queued);
     else queued.command.reject(new Error(closedMessage));
   }
 }

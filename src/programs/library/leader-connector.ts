@@ -1,10 +1,16 @@
-/** An ioredis connector that connects to the current leader, which it looks up in the cluster's view. */
+/** An ioredis connector that waits until the cluster's view has a leader, and then connects to it through the relay. */
 
 import { connect, Socket } from 'node:net';
 import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import type { AbstractConnector, RedisOptions } from 'ioredis';
-import { isEndOfCluster, type NodeView, servingLeaderOf } from '../../core/control/index.ts';
-import { type Board, connectToLeader, delay, findLeader } from '../../engines/cluster/index.ts';
+import {
+  isEndOfCluster,
+  isSupported,
+  leaderOf,
+  type NodeView,
+  servingLeaderOf,
+} from '../../core/control/index.ts';
+import { type Board, delay, findLeader } from '../../engines/cluster/index.ts';
 import { keepAliveDuring } from './open-clusters.ts';
 
 /** How long `disconnect()` waits for a node to close the connection. A paused node never does. */
@@ -16,17 +22,25 @@ export const closedMessage = 'Connection is closed.';
 interface ConnectorHooks {
   /** Each attempt to connect waits for this. It is called after the client's constructor has returned. */
   beforeConnect(): Promise<unknown>;
-  /** Returns the port of the relay through which to connect, if the cluster has a primary port. */
-  relayPort(): number | null | undefined;
-  /** Called with the local port of each new connection to the primary port. */
-  onRelayed(localPort: number): void;
   /** Called when a connection has closed, before ioredis learns of it. */
   onClose(stream: Socket): void;
 }
 
+/** What has become of the leader that a connection was opened to. */
+type LeaderState = 'running' | 'paused' | 'gone';
+
+const leaderStates = new WeakMap<Socket, LeaderState>();
+
+/** The view tells of a fault before the method that injects it resolves, whereas the connection closes only later. */
+export function leaderStateOf(stream: Socket): LeaderState {
+  return leaderStates.get(stream) ?? 'running';
+}
+
+/** `port` is the port of the relay whose connections close when the leader changes. */
 export function leaderConnector(
   Connector: typeof AbstractConnector,
   board: Board,
+  port: number,
   hooks: ConnectorHooks,
 ): new (
   options: unknown,
@@ -46,7 +60,9 @@ export function leaderConnector(
       const leader = await (this.#hasTimedOut ? this.#find() : keepAliveDuring(() => this.#find()));
       if (!this.connecting || board.isClosing) throw new Error(closedMessage);
       this.#hasTimedOut = leader === null;
-      const stream = leader ? this.#open(leader) : failingSocket();
+      const stream = leader
+        ? this.#secure(connect({ host: leader.host, port, noDelay: true }).unref())
+        : failingSocket();
       this.stream = stream;
       // An error may occur before ioredis attaches its own listener. ioredis looks for it in `firstError`.
       stream.on('error', (error) => {
@@ -54,18 +70,12 @@ export function leaderConnector(
       });
       // After `connectCluster`, the nodes live on, and do not close the connection themselves.
       const stop = board.onEvent((event) => isEndOfCluster(event) && stream.destroy());
+      const stopWatching = leader && watchLeader(board, leader, stream);
       return stream.once('close', () => {
         stop();
+        stopWatching?.();
         hooks.onClose(stream);
       });
-    }
-
-    /** Goes through the primary port if there is one, so that a lost reply can hit this client like any other. */
-    #open(leader: NodeView): Socket {
-      const port = hooks.relayPort();
-      if (!port) return connectToLeader(board, leader, { wrap: (socket) => this.#secure(socket) });
-      const tcp = connect({ host: leader.host, port, noDelay: true }).unref();
-      return this.#secure(tcp.once('connect', () => hooks.onRelayed(tcp.localPort ?? 0)));
     }
 
     async #find(): Promise<NodeView | null> {
@@ -75,7 +85,8 @@ export function leaderConnector(
         const leader = await findLeader(board, isWanted);
         if (!leader) return null;
         await hooks.beforeConnect();
-        if (servingLeaderOf(board.view)?.id === leader.id) return leader;
+        const latest = servingLeaderOf(board.view);
+        if (latest?.id === leader.id) return latest;
       }
     }
 
@@ -86,6 +97,20 @@ export function leaderConnector(
       return tls ? connectTls({ checkServerIdentity: () => undefined, ...tls, socket }) : socket;
     }
   };
+}
+
+/** Keeps `leaderStateOf(stream)` current, and returns a function that stops. */
+function watchLeader(board: Board, { id, report }: NodeView, stream: Socket): () => void {
+  return board.onChange(() => {
+    // A node that has restarted may lead again, but not on this connection.
+    if (leaderStateOf(stream) === 'gone') return;
+    const state = board.node(id)?.state;
+    const now = leaderOf(board.view);
+    const isReelected = isSupported(board.view, 'raft') && now?.report?.term !== report?.term;
+    const isReplaced = now !== null && (now.id !== id || isReelected);
+    const isUp = state === 'running' || state === 'paused';
+    leaderStates.set(stream, isUp && !isReplaced ? state : 'gone');
+  });
 }
 
 /** A connection that fails counts towards the retry limits of ioredis, whereas an exception would end the client. */

@@ -4,8 +4,7 @@
  */
 
 import assert from 'node:assert/strict';
-import { createRequire } from 'node:module';
-import { type TestContext, test } from 'node:test';
+import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import ioredis5 from 'ioredis5';
@@ -13,16 +12,8 @@ import { followerModes } from '../../../src/core/control/index.ts';
 import { type Cluster, startCluster } from '../../../src/programs/library/index.ts';
 import { fc } from '../../helpers/fast-check.ts';
 import { until } from '../../helpers/leto.ts';
-import { atEnd, endWithTest } from '../../helpers/resources.ts';
-
-/** Makes `require('ioredis')` return ioredis 5 until the test ends. */
-function useIoredis5(t: TestContext) {
-  const require = createRequire(import.meta.url);
-  const exports = require('ioredis');
-  const module = require.cache[require.resolve('ioredis')] as NodeJS.Module;
-  module.exports = ioredis5;
-  atEnd(t, () => Object.assign(module, { exports }));
-}
+import { endWithTest } from '../../helpers/resources.ts';
+import { useIoredis5 } from './client-version.ts';
 
 const valuesOf = (replies: [Error | null, unknown][] | null) =>
   (replies ?? []).map(([error, value]) => (error ? assert.fail(error) : value));
@@ -120,7 +111,10 @@ for (const [at, { order, sends }] of plans.entries()) {
   const [follower = 'error', version] = [followerModes[at >> 1], 5 + (at % 2)];
   test(`cluster.client() keeps commands in order while faults are injected (ioredis ${version}, follower mode ${follower})`, async (t) => {
     if (version === 5) useIoredis5(t);
-    const cluster = await endWithTest(t, startCluster({ follower }));
+    const cluster = await endWithTest(
+      t,
+      startCluster({ follower, electionTimeoutMs: [300, 600], failover: 'timeout' }),
+    );
     const client = cluster.client();
     assert.equal(client instanceof ioredis5.default, version === 5);
     const heard = new Set<string>();
@@ -136,22 +130,14 @@ for (const [at, { order, sends }] of plans.entries()) {
         .then(() => cluster.waitForReady());
       const acknowledged = await sendDuring(client, sends, done);
       const log = (await client.lrange('log', 0, -1)).map(Number);
-      // Commands that a dead or paused node left unanswered are resent, so a range of numbers may
-      // repeat.
-      const firsts = /kill|pause|stop/.test(name) ? [...new Set(log)] : log;
-      const lasts = [...new Set(log.toReversed())].reverse();
-      const sorted = lasts.toSorted((a, b) => a - b);
+      const sorted = [...new Set(log)].sort((a, b) => a - b);
       const lost = acknowledged.filter(({ n }) => !log.includes(n));
-      // A read whose reply was lost is resent too, and may then see the first copy of a later,
-      // repeated write.
-      const isRepeated = (n: number) => log.indexOf(n) !== log.lastIndexOf(n);
+      // A read whose reply was lost is resent, and may then see a later write.
+      const maySeeLater = /kill|pause|stop/.test(name);
       const misread = acknowledged.filter(
-        ({ n, read }) => read !== n && !(read > n && isRepeated(read)),
+        ({ n, read }) => read !== n && !(maySeeLater && read > n),
       );
-      assert.deepEqual(
-        { name, firsts, lasts, lost, misread },
-        { name, firsts: sorted, lasts: sorted, lost: [], misread: [] },
-      );
+      assert.deepEqual({ name, log, lost, misread }, { name, log: sorted, lost: [], misread: [] });
       await client.multi().del('log').publish('news', name).exec();
       await until(async () => heard.has(name));
     }

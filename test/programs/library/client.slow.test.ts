@@ -71,7 +71,7 @@ test("cluster.client() uses the cluster's TLS settings and password, also after 
   skip: missing('openssl'),
 }, async (t) => {
   const tls = await (await Authority.create(t)).identity('test');
-  const other = await endWithTest(t, startCluster({ password: 'secret', tls }));
+  const other = await endWithTest(t, startCluster({ ...steadyTiming, password: 'secret', tls }));
   const client = other.client();
   await client.set('a', 'b');
   await transfer(other);
@@ -109,13 +109,11 @@ for (const follower of ['error', 'readonly', 'moved'] as const) {
   });
 }
 
-test("client.options.port is the current leader's port, unless the cluster has a fixed `primaryPort`", async (t) => {
-  const { options } = cluster.client();
+test('the host and port in client.options lead to the current leader', async (t) => {
+  const { host = '', port = 0 } = { ...cluster.client().options };
   await transfer();
-  const { host, port } = { ...options };
-  assert.equal(`redis://${host}:${port}`, (await cluster.leader()).url);
-  const other = await endWithTest(t, startCluster({ nodes: 1, primaryPort: 0 }));
-  assert.equal(`redis://127.0.0.1:${other.client().options.port}`, other.primaryUrl);
+  const plain = endWithTest(t, new Redis({ host, port }));
+  assert.equal(await plain.set('a', 'b'), 'OK');
 });
 
 test("each write is applied exactly once across leadership transfers, even if ioredis's reconnectOnError also asks to resend it", async (t) => {

@@ -4,29 +4,36 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type TestContext, test } from 'node:test';
 import type { RedisOptions } from 'ioredis';
-import { ReplyLoss } from '../../../src/engines/cluster/index.ts';
-import { Cluster } from '../../../src/programs/library/cluster.ts';
+import { Board } from '../../../src/engines/cluster/index.ts';
+import { FollowingClients } from '../../../src/programs/library/following-client.ts';
+import { clientSessionsMax } from '../../../src/programs/library/write-sessions.ts';
 import { exampleEvent } from '../../core/control/example-events.ts';
 import { clusterView } from '../../core/control/fixtures.ts';
-import { eventually, fakeCluster, fakeRedis, n1, reporting } from '../../engines/cluster/fakes.ts';
+import { eventually, fakeRedis, n1, reporting } from '../../engines/cluster/fakes.ts';
 import { endWithTest } from '../../helpers/resources.ts';
 
 /** Precedes the first command on each connection, so that no write can overtake a refused one. */
 const keepOrder = 'raft follower error forwarder';
 
-async function fakeLeader(t: TestContext, answer = (_line: string): unknown => 'OK') {
-  const { port, asked } = await fakeRedis(t, answer);
+/** `asked` lists the commands without the session tags, which `answerTag` answers. */
+async function fakeLeader(
+  t: TestContext,
+  answer = (_line: string): unknown => 'OK',
+  answerTag = (_line: string): unknown => 'OK',
+) {
+  const asked: string[] = [];
+  const { port, asked: all } = await fakeRedis(t, (line) => {
+    if (line.startsWith('raft session')) return answerTag(line);
+    asked.push(line);
+    return answer(line);
+  });
   const nodes = [{ ...reporting('n1', { voters: [n1] }), respPort: port }];
-  const { cluster: inner, board } = fakeCluster({ ...clusterView(), nodes });
-  const cluster = new Cluster(
-    inner,
-    { ...inner.clientSettings, follower: 'error' },
-    new ReplyLoss(),
-  );
+  const board = new Board({ ...clusterView(), nodes });
+  const clients = new FollowingClients(board, 'error', port);
   const noHandshake = { protocol: 2, enableReadyCheck: false, disableClientInfo: true } as const;
   const connect = (options: RedisOptions = {}) =>
-    endWithTest(t, cluster.client({ ...noHandshake, ...options }));
-  return { asked, board, connect };
+    endWithTest(t, clients.create({ ...noHandshake, ...options }));
+  return { asked, all, board, connect };
 }
 
 test('a command is resent exactly once if reconnectOnError asks for it, whether or not a follower refused it', async (t) => {
@@ -43,7 +50,7 @@ test('a command is resent exactly once if reconnectOnError asks for it, whether 
 });
 
 test('the commands after a refused one are resent in order, and only their second answers count', async (t) => {
-  const replies = [new Error('not leader'), new Error('ERR first'), 1, new Error('ERR second')];
+  const replies = [new Error('not leader'), new Error('not leader'), 1, new Error('ERR second')];
   const { asked, connect } = await fakeLeader(t, (line) =>
     line === keepOrder ? 'OK' : replies.shift(),
   );
@@ -54,6 +61,91 @@ test('the commands after a refused one are resent in order, and only their secon
     [1, 'ERR second'],
   );
   assert.deepEqual(asked.slice(3), [keepOrder, 'incr a', 'incr b']);
+});
+
+test('a PUBLISH that has run after a refused write is not resent', async (t) => {
+  const replies = [new Error('not leader'), 3, 1];
+  const { asked, connect } = await fakeLeader(t, (line) =>
+    line === keepOrder ? 'OK' : replies.shift(),
+  );
+  const client = connect();
+  assert.deepEqual(await Promise.all([client.incr('a'), client.publish('news', 'x')]), [1, 3]);
+  assert.deepEqual(asked, [keepOrder, 'incr a', 'publish news x', keepOrder, 'incr a']);
+});
+
+test('reconnectOnError cannot resend a write that is uncertain, or a part of a transaction', async (t) => {
+  const errors: Record<string, string> = {
+    'incr a': 'UNCERTAIN x',
+    'incr b': 'OOM',
+    exec: 'EXECABORT',
+  };
+  const { asked, connect } = await fakeLeader(t, (line) =>
+    errors[line] ? new Error(errors[line]) : 'OK',
+  );
+  const client = connect({ reconnectOnError: () => 2 });
+  await assert.rejects(client.incr('a'), /UNCERTAIN x/);
+  await assert.rejects(client.multi().incr('b').exec(), /EXECABORT/);
+  assert.deepEqual(asked, [keepOrder, 'incr a', 'multi', 'incr b', 'exec']);
+});
+
+test('a client uses one session for writes in turn, and a limited number for a long pipeline', async (t) => {
+  const { all, connect } = await fakeLeader(t);
+  const client = connect();
+  const tags = () =>
+    all.filter((line) => line.startsWith('raft session')).map((line) => line.split(' '));
+  await client.set('a', Buffer.from('b'));
+  await client.get('a');
+  await client.set('a', 'c');
+  const id = tags()[0]?.[2];
+  assert.deepEqual(all.slice(1), [
+    ...[`raft session ${id} 1`, 'set a b', 'get a'],
+    ...[`raft session ${id} 2`, 'set a c'],
+  ]);
+  await client.pipeline(Array.from({ length: 100 }, () => ['incr', 'a'])).exec();
+  assert.equal(tags().length, 2 + clientSessionsMax);
+  assert.equal(new Set(tags().map((words) => words[2])).size, clientSessionsMax);
+});
+
+test('a write whose session the cluster no longer knows is resent in a new one', async (t) => {
+  const replies = [1, new Error('ERR the session is unknown, and may have expired'), 2];
+  const { all, connect } = await fakeLeader(t, (line) =>
+    line === keepOrder ? 'OK' : replies.shift(),
+  );
+  const client = connect();
+  assert.deepEqual([await client.incr('a'), await client.incr('a')], [1, 2]);
+  const [first, second, third] = all.filter((line) => line.startsWith('raft session'));
+  assert.deepEqual([first?.at(-1), second?.at(-1), third?.at(-1)], ['1', '2', '1']);
+  assert.notEqual(third, first);
+});
+
+test('a user who may not use RAFT SESSION is refused it only once', async (t) => {
+  let refusals = 0;
+  let isRefused = false;
+  const { connect } = await fakeLeader(
+    t,
+    () => {
+      const reply = isRefused ? new Error('ERR RAFT SESSION was refused') : 'OK';
+      isRefused = false;
+      return reply;
+    },
+    () => {
+      [refusals, isRefused] = [refusals + 1, true];
+      return new Error('NOPERM');
+    },
+  );
+  const client = connect({ reconnectOnError: () => 2 });
+  for (const value of [1, 2, 3]) assert.equal(await client.set('a', value), 'OK');
+  assert.equal(refusals, 1);
+});
+
+test('nothing is written to the connection of a leader that has died, even if it leads again', async (t) => {
+  const { asked, board, connect } = await fakeLeader(t);
+  const client = connect();
+  await client.ping();
+  board.change(n1, { state: 'dead' });
+  board.change(n1, { state: 'running' });
+  await client.pipeline().get('a').publish('news', 'x').exec();
+  assert.deepEqual(asked, [keepOrder, 'ping', keepOrder, 'get a', 'publish news x']);
 });
 
 test('a command that waits for a leader keeps the database that was selected for it', async (t) => {

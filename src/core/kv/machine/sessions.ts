@@ -19,6 +19,8 @@ export const keptReplyBytesMax = 8 * 1024;
 
 /** The id prefix of sessions that a node opens to forward writes. Such ids are internal and mean nothing to users. */
 export const forwardedSessionPrefix = 'forwarded:';
+/** The id prefix of the sessions that the library's `client()` opens. They are hidden from users too. */
+export const librarySessionPrefix = 'library:';
 
 const forgottenReply = errorReply(
   'ERR the session has expired, so the reply to this serial is lost; the command did not run again',
