@@ -11,6 +11,7 @@ import { ConnectionMarks } from '../../../src/core/control/index.ts';
 import { sha1 } from '../../../src/core/lua/index.ts';
 import type { Message } from '../../../src/core/raft/index.ts';
 import { electionGraceMs } from '../../../src/node/server/client/demoted-primary.ts';
+import { givenScriptsMax } from '../../../src/node/server/client/given-scripts.ts';
 import { leaderWaitMsMax } from '../../../src/node/server/forward/leader-proxy.ts';
 import type { Publication } from '../../../src/node/transport/index.ts';
 import { endWithTest } from '../../helpers/resources.ts';
@@ -20,6 +21,7 @@ import { startCluster, startElected } from './test-cluster.ts';
 import { settings, type TestNode } from './test-node.ts';
 
 const readonly = "-READONLY You can't write against a read only replica.";
+const noScript = '-NOSCRIPT No matching script. Please use EVAL.';
 
 async function start(t: TestContext, startNodes = startElected) {
   const marks = new ConnectionMarks();
@@ -74,14 +76,79 @@ test('a script on a kept connection cannot call WAIT, as on a Redis replica', as
   await (await keep(leader)).check([call, 0]);
 });
 
-test('SCRIPT on a kept connection fills and empties the cache that all nodes share', async (t) => {
+test('SCRIPT on a kept connection to a follower does not change what the leader has', async (t) => {
   const { leader, follower, keep } = await start(t);
-  const [kept, atLeader] = [await keep(follower), await leader.connect(t)];
-  const exists = `script exists ${sha1('return')}`;
-  await kept.check(['script load return', sha1('return')], [exists, [1]]);
-  await atLeader.check([exists, [1]]);
-  await kept.check(['script flush', '+OK'], [`evalsha ${sha1('return')} 0`, /^-NOSCRIPT/]);
-  await atLeader.check([exists, [0]]);
+  const [kept, atLeader] = [await keep(follower), await keep(leader)];
+  const [here, there] = [sha1('return(1)'), sha1('return(2)')];
+  const exists = `script exists ${here} ${there}`;
+  await atLeader.check(['script load return(2)', there]);
+  await kept.check(['script load return(1)', here], [exists, [1, 0]]);
+  await atLeader.check([exists, [0, 1]]);
+  await kept.check(['script flush now', /^-ERR/], [exists, [1, 0]]);
+  await kept.check(['script flush', '+OK'], [`evalsha ${here} 0`, noScript]);
+  await atLeader.check([exists, [0, 1]]);
+});
+
+test('a kept connection gets NOSCRIPT, not READONLY, for a writing script that only another node was given', async (t) => {
+  const { leader, follower, keep } = await start(t);
+  const script = '#!lua\nreturn(1)';
+  await (await keep(leader)).check([`script load ${script}`, sha1(script)]);
+  const [kept, call] = [await keep(follower), `evalsha ${sha1(script)} 0`];
+  await kept.check(['get a', null], [call, noScript], ['multi', '+OK'], [call, '+QUEUED']);
+  await kept.check(['exec', [noScript]]);
+});
+
+test('a pipeline or a transaction on a kept connection sees the scripts that it has changed itself', async (t) => {
+  const { leader, follower, keep } = await start(t);
+  for (const node of [leader, follower]) {
+    const kept = await keep(node);
+    const [load, call] = ['eval return(1) 0', `evalsha ${sha1('return(1)')} 0`];
+    const steps = [call, load, call, 'script flush', call, load, call];
+    const replies = [noScript, 1, 1, '+OK', noScript, 1, 1];
+    kept.send(...steps, 'script flush');
+    assert.deepEqual(await kept.values(steps.length + 1), [...replies, '+OK']);
+    kept.send('multi', ...steps, 'exec', call);
+    assert.deepEqual((await kept.values(steps.length + 3)).slice(-2), [replies, 1]);
+  }
+});
+
+test('a transaction that WATCH aborts neither gives a script nor flushes one', async (t) => {
+  const { leader, follower, keep } = await start(t);
+  const [kept, writer] = [await keep(leader), await leader.connect(t)];
+  await (await keep(follower)).check(['script load return(1)', sha1('return(1)')]);
+  await kept.check(['eval return(2) 0', 2], ['watch a', '+OK']);
+  await writer.check(['set a 1', '+OK']);
+  const exists = `script exists ${sha1('return(1)')} ${sha1('return(2)')}`;
+  kept.send('multi', 'script flush', 'eval return(1) 0', 'exec', exists);
+  assert.deepEqual((await kept.values(5)).slice(-2), [null, [0, 1]]);
+});
+
+test("a kept connection sees what any client has given to its node, and the node's own port sees every script", async (t) => {
+  const { leader, follower, keep } = await start(t);
+  const [kept, own] = [await keep(leader), await leader.connect(t)];
+  await (await keep(follower)).check(['eval return(1) 0', 1]);
+  await own.check(['script load return(2)', sha1('return(2)')]);
+  const exists = `script exists ${sha1('return(1)')} ${sha1('return(2)')}`;
+  await kept.check([exists, [0, 1]]);
+  await own.check([exists, [1, 1]], ['script flush', '+OK']);
+  await (await keep(follower)).check(['eval return(2) 0', 2]);
+  await kept.check([exists, [0, 0]]);
+});
+
+test('a script that is in use stays, however many others a node is given', async (t) => {
+  const { leader, keep } = await start(t);
+  const kept = await keep(leader);
+  await kept.check(['eval return(0) 0', 0]);
+  for (let first = 1; first <= givenScriptsMax; first += 100) {
+    const others = Array.from({ length: 100 }, (_, at) => `eval return(${first + at}) 0`);
+    kept.send('multi', ...others, 'exec');
+    await kept.values(others.length + 2);
+    await kept.check([`evalsha ${sha1('return(0)')} 0`, 0]);
+  }
+  await kept.check([
+    `script exists ${sha1('return(1)')} ${sha1(`return(${givenScriptsMax})`)}`,
+    [0, 1],
+  ]);
 });
 
 test("an EVAL on a kept connection caches its script again after another client's SCRIPT FLUSH", async (t) => {

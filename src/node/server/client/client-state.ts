@@ -122,6 +122,11 @@ export class ClientState implements NodeClient, Caller {
     return this.followerMode === 'proxy';
   }
 
+  /** True if the client must see failovers as on Redis. In any other follower mode, it has asked for something else. */
+  get expectsRedis(): boolean {
+    return this.isKept && this.followerMode === 'readonly';
+  }
+
   /** True for a subscriber that speaks RESP2, in which most commands are not allowed. */
   get isOnlyListening(): boolean {
     return this.subscribed.size > 0 && this.protocol === 2;

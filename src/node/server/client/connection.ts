@@ -26,6 +26,7 @@ import { LongCopies, type RunLong } from '../sockets/long-copies.ts';
 import { UndecodedBytes } from '../sockets/undecoded-bytes.ts';
 import { AnswerQueue, type AnswerSlot } from './answer-queue.ts';
 import type { ClientState } from './client-state.ts';
+import type { GivenScripts } from './given-scripts.ts';
 import { type CommandOrigin, PendingCommand, type Router } from './pending-command.ts';
 
 /** How many requests one connection may run in a row before the next connection is served. */
@@ -47,6 +48,7 @@ export interface ConnectionHandlers {
   onRequest(connection: Connection, request: RawRequest): void;
   /** Decides whether CLIENT PAUSE currently postpones a request. */
   readonly clientPause: { holds(client: ClientState, request: RawRequest): boolean };
+  readonly demotedPrimary: { readonly scripts: Pick<GivenScripts, 'admit'> };
   /** Decides whether a request must wait until the node has confirmed its ACL rules. */
   awaitsRules(connection: Connection, request: RawRequest): boolean;
   /** Returns whether a request reports or saves what earlier commands have changed, and so must wait for them. */
@@ -155,7 +157,8 @@ export class Connection implements CommandOrigin, TurnTaker, Subscriber {
   awaitOutcome(command: PendingCommand): void {
     if (command.command.spec.kind === 'read') this.readsPending += 1;
     else if (!command.mayWait) this.writesPending += 1;
-    if (command.holdsNext) this.#holding = command;
+    const changesScripts = this.#handlers.demotedPrimary.scripts.admit(command);
+    if (changesScripts || command.holdsNext) this.#holding = command;
     this.#answers.add(command, this.client.wantsReply);
   }
 

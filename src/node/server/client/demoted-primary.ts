@@ -1,20 +1,26 @@
 /**
  * Answers as a demoted Redis does, on the connections that a primary port with `keepConnections` has left on a former
  * leader. Such a server refuses writes with READONLY, but still serves reads, runs scripts, and delivers what is
- * published to its own subscribers. test/product/redis/failover-comparison.ts compares this with real Redis.
+ * published to its own subscribers. The clients that were blocked get UNBLOCKED, and are disconnected.
+ * test/product/redis/failover-comparison.ts compares this with real Redis.
  *
  * Commands go to the replica as usual. This file takes over those that come back with the outcome `notLeader`, because
  * leadership can end at any moment before that.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { assertPresent, type ByteString, nullReply, type Reply } from '../../../core/base/index.ts';
+import {
+  assertPresent,
+  type ByteString,
+  errorReply,
+  okReply,
+  type Reply,
+} from '../../../core/base/index.ts';
 import {
   behalfCommands,
   type Command,
   type CommandSpec,
   findCommand,
-  joinCommands,
   mayChangeKeys,
   transactionSpecs,
 } from '../../../core/kv/index.ts';
@@ -23,11 +29,11 @@ import type { Outcome } from '../../../core/replica/index.ts';
 import { isDeclaredWrite, isHelp, runWithRefusal } from '../forward/follower-service.ts';
 import { knownLeader, type MemberContext } from '../forward/known-leader.ts';
 import { readonlyReply } from '../forward/redirection.ts';
-import { type NodeRequest, ownRequest } from '../node-request.ts';
 import type { ClientState } from './client-state.ts';
+import { GivenScripts } from './given-scripts.ts';
 import type { CommandOrigin, PendingCommand } from './pending-command.ts';
-import { PendingExec } from './pending-transaction.ts';
 import { discarded } from './refusals.ts';
+import { unwrapped } from './script-calls.ts';
 
 /**
  * Reads wait for an election this much longer than the longest election timeout. After that, the node is probably cut
@@ -36,20 +42,24 @@ import { discarded } from './refusals.ts';
 export const electionGraceMs = 1000;
 const retryMs = 5;
 
-interface DemotedNode extends MemberContext {
-  submit(request: NodeRequest): void;
-}
+const demotedReply = errorReply(
+  'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
+);
 
 export class DemotedPrimary {
-  readonly #node: DemotedNode;
+  readonly scripts: GivenScripts;
+  readonly #node: MemberContext;
   readonly #submit: (command: PendingCommand) => void;
   /** For each connection, the commands to submit again. The limit on its pipeline bounds them. */
   readonly #retries = new WeakMap<CommandOrigin, PendingCommand[]>();
+  /** The commands that began to block while this node led, with the term. */
+  readonly #blockedInTerm = new WeakMap<PendingCommand, number>();
   #leaderId: NodeId | null = null;
   /** The wait for the latest election. Null from each change of leader until a command has to wait. */
   #wait: { readonly term: number; readonly endMs: number } | null = null;
 
-  constructor(node: DemotedNode, submit: (command: PendingCommand) => void) {
+  constructor(node: MemberContext, submit: (command: PendingCommand) => void) {
+    this.scripts = new GivenScripts(node);
     this.#node = node;
     this.#submit = submit;
   }
@@ -59,23 +69,30 @@ export class DemotedPrimary {
     const { leaderId, leadership } = this.#node.replica.raftState;
     if (leaderId !== this.#leaderId || leadership?.transfer === null) this.#wait = null;
     this.#leaderId = leaderId;
+    this.scripts.followLeader();
   }
 
   /** True if this node is a demoted primary to the client. */
   serves(client: ClientState): boolean {
-    return expectsRedis(client) && !this.#node.replica.raftState.leadership;
+    return client.expectsRedis && !this.#node.replica.raftState.leadership;
   }
 
   /** True if the client gets READONLY for the command even in a transaction, or while it is subscribed. */
   refuses(client: ClientState, command: Command): boolean {
-    return this.serves(client) && isDeclaredWrite(this.#node, unwrapped(command));
+    if (!this.serves(client)) return false;
+    return isDeclaredWrite(this.#node, unwrapped(this.scripts.asSeenBy(client, command)));
   }
 
   /** Returns the outcome to report for a command, or null if this has taken it over and will submit it again. */
   takeOver(pending: PendingCommand, outcome: Outcome): Outcome | null {
     const { client, origin, session, name } = pending;
+    if (!client.expectsRedis || origin.isClosed) return outcome;
+    if (pending.mayWait && this.#isUnblocked(pending, outcome)) {
+      origin.closeSoon();
+      return demotedReply;
+    }
     // A command with a session must go through the log.
-    if (!expectsRedis(client) || session || origin.isClosed) return outcome;
+    if (session) return outcome;
     const waiting = this.#retries.get(origin);
     if (outcome.type !== 'notLeader') {
       // A read must not see older data than an earlier one that still waits, here or in the replica.
@@ -89,9 +106,26 @@ export class DemotedPrimary {
     return null;
   }
 
+  /**
+   * True if a demotion ends the wait of a blocking command. A node that steps down tries each blocked command again, so
+   * each comes here. A write that has taken data, or may have, keeps its own outcome.
+   */
+  #isUnblocked(pending: PendingCommand, outcome: Outcome): boolean {
+    const { leadership, currentTerm } = this.#node.replica.raftState;
+    const isBlocked = outcome.type === 'null' && outcome.wait !== undefined;
+    const term = this.#blockedInTerm.get(pending);
+    if (term === undefined) {
+      if (isBlocked && leadership) this.#blockedInTerm.set(pending, currentTerm);
+      // Only a read may begin to block on a replica.
+      return isBlocked && !leadership && !pending.isRepeatable;
+    }
+    if (outcome.type === 'notLeader') return true;
+    return (!leadership || currentTerm !== term) && (isBlocked || pending.isRepeatable);
+  }
+
   #mayRetry(pending: PendingCommand): boolean {
     if (pending.isRepeatable) return this.#mayWait();
-    return !partsOf(pending).some((part) => isDeclaredWrite(this.#node, unwrapped(part)));
+    return !pending.calls.some((part) => isDeclaredWrite(this.#node, unwrapped(part)));
   }
 
   /** Submits the commands again, in the order in which they arrived. Each is a read by then, so no write is reordered. */
@@ -124,28 +158,15 @@ export class DemotedPrimary {
     return nowMs < this.#wait.endMs;
   }
 
-  /** Returns a spec that runs a command as a read. The leader first loads or flushes scripts, because all nodes share one cache. */
+  /** Returns a spec that runs a command as a read. The leader first loads its scripts, because all nodes share one cache. */
   async #readingSpecOf(pending: PendingCommand): Promise<CommandSpec> {
     const replies = new Map<string, Reply>();
-    const asRead = () =>
-      assertPresent(findAsRead(pending.command.spec.name, replies), 'an unknown command');
-    if (await this.#isAbortedByWatch(pending)) return { ...asRead(), run: () => nullReply };
-    for (const { spec, args } of partsOf(pending).map(unwrapped)) {
-      const [first = ''] = args;
-      if (spec.name === 'script' && /^(load|flush)$/i.test(first) && this.#mayForward(pending))
+    for (const { spec, args } of pending.calls.map(unwrapped)) {
+      const isLoad = spec.name === 'script' && args[0]?.toLowerCase() === 'load';
+      if (isLoad && this.#mayForward(pending))
         replies.set(args.join(' '), await scriptAtLeader(pending, args));
     }
-    return asRead();
-  }
-
-  /** Checks a transaction's watched keys ahead of it, because the leader cannot undo what it does with the scripts. */
-  async #isAbortedByWatch(pending: PendingCommand): Promise<boolean> {
-    const watched = pending instanceof PendingExec ? pending.watched : [];
-    if (watched.length === 0 || !this.#mayForward(pending)) return false;
-    const check = joinCommands({ watched, commands: [] });
-    return new Promise((resolve) =>
-      this.#node.submit(ownRequest(check, ({ type }) => resolve(type === 'null'))),
-    );
+    return assertPresent(findAsRead(pending.command.spec.name, replies), 'an unknown command');
   }
 
   #mayForward({ origin }: PendingCommand): boolean {
@@ -153,25 +174,9 @@ export class DemotedPrimary {
   }
 }
 
-/** In any other follower mode, the client has asked for something that Redis does not do. */
-function expectsRedis({ isKept, followerMode }: ClientState): boolean {
-  return isKept && followerMode === 'readonly';
-}
-
 /** False for a write, and for whatever may run a script, which may publish. */
 function hasNoEffect({ isRepeatable, name, command }: PendingCommand): boolean {
   return isRepeatable && name !== 'exec' && !command.spec.runsScript;
-}
-
-function partsOf({ name, parts, command }: PendingCommand): readonly Command[] {
-  return name === 'exec' ? parts : [command];
-}
-
-/** Returns the script call inside the wrapper that runs it as an ACL user. Any other command stays as it is. */
-function unwrapped(command: Command): Command {
-  if (!command.spec.internalTo || !command.spec.runsScript?.(command.args)) return command;
-  const [, name = '', ...args] = command.args;
-  return { spec: assertPresent(findCommand(name), 'a wrapper runs an unknown command'), args };
 }
 
 function scriptAtLeader(pending: PendingCommand, args: readonly ByteString[]): Promise<Reply> {
@@ -188,7 +193,7 @@ function refuseInScript(name: string, args: readonly ByteString[]): Reply | null
   return spec && !isHelp({ spec, args }) ? readonlyReply : null;
 }
 
-/** The leader's replies to SCRIPT LOAD and SCRIPT FLUSH, by their arguments. */
+/** The leader's replies to SCRIPT LOAD, by their arguments. */
 type LeaderReplies = ReadonlyMap<string, Reply>;
 
 /** Like `findCommand`, but each spec is a read. */
@@ -220,10 +225,9 @@ function subcommandsAsRead(spec: CommandSpec, replies: LeaderReplies): CommandSp
     const refusal = spec.checkSubcommand?.(args) ?? spec.check?.(args);
     if (refusal) return refusal;
     if (spec.subcommands && readingSubcommand.test(word)) return spec.run(store, args, nowMs);
-    const reply = spec.name === 'script' && replies.get(args.join(' '));
-    // The leader has flushed before this transaction ran, and so has missed the scripts that came earlier in it.
-    if (reply && reply.type !== 'error' && word === 'flush') store.scripts.unshared?.clear();
-    return reply || readonlyReply;
+    if (spec.name !== 'script') return readonlyReply;
+    // A flush concerns only this node's own clients, for which `GivenScripts` carries it out.
+    return word === 'flush' ? okReply : (replies.get(args.join(' ')) ?? readonlyReply);
   };
   return { ...spec, kind: 'read', run };
 }

@@ -1,6 +1,6 @@
 /** Commands whose replies come later. Each holds a place in its connection's AnswerQueue. */
 
-import type { ByteString, Reply } from '../../../core/base/index.ts';
+import { assertPresent, type ByteString, type Reply } from '../../../core/base/index.ts';
 import {
   argsAfterWait,
   type Command,
@@ -50,6 +50,7 @@ export interface CommandOrigin extends RequestOrigin {
   submittedCount: number;
   submittedWrites: number;
   closeIfReset(): void;
+  closeSoon(): void;
   awaitReply(slot: AnswerSlot): void;
   /** Counts a queued command's reply toward the connection's memory use. Call once `slot.replyBytes` is set. */
   replyArrived(slot: AnswerSlot): void;
@@ -75,6 +76,8 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
   #replyBytes = 0;
   /** True when the command may have taken effect: this node lost leadership before it learned the outcome. */
   mayHaveHappened = false;
+  /** Called with the reply of this node's state machine, if that runs the command. */
+  onRun: ((reply: Reply) => void) | null = null;
 
   constructor(command: Command, origin: CommandOrigin, session: SessionSerial | null) {
     this.origin = origin;
@@ -98,6 +101,16 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
   /** For EXEC, the commands of the transaction, in reply order. Empty for other commands. */
   get parts(): readonly Command[] {
     return [];
+  }
+
+  /** What the client has asked the state machine to run: the commands of a transaction, or else this command. */
+  get calls(): readonly Command[] {
+    return [this.#command];
+  }
+
+  /** Replaces each of `calls`, before the command is submitted. */
+  replaceCalls([call]: readonly Command[]): void {
+    this.#command = assertPresent(call, 'a command is replaced with nothing');
   }
 
   get command(): Command {
@@ -156,6 +169,7 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
     // that they cannot be applied before the resent one.
     const lacksRoom = outcome.type === 'overloaded' || outcome.type === 'outOfMemory';
     if (lacksRoom && client.isForwarder && !this.isRepeatable) client.writeOrder = 'broken';
+    if (this.onRun && isReply(outcome)) this.onRun(outcome);
     origin.router.handleOutcome(this, outcome, nowMs);
     if (origin.submittedWrites > 0) return;
     if (client.followerMode === 'proxy') client.writeOrder = 'kept';
@@ -201,6 +215,13 @@ export class PendingCommand implements NodeRequest, AnswerSlot, ProxiedCommand {
     this.origin.replyArrived(this);
     this.origin.proceed();
   }
+}
+
+function isReply(outcome: Outcome): outcome is Reply {
+  const { type } = outcome;
+  return (
+    type !== 'notLeader' && type !== 'uncertain' && type !== 'overloaded' && type !== 'outOfMemory'
+  );
 }
 
 /** An asynchronous reply, such as to an admin command. The constructor reserves its slot in the reply queue. */

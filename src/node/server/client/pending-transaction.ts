@@ -22,7 +22,7 @@ const fingerprint = assertPresent(findCommand('fingerprint'), 'no command reads 
 
 /** A pending EXEC. An error reply means either that no command ran or that the outcome is unknown. */
 export class PendingExec extends PendingCommand {
-  readonly watched: readonly WatchedKey[];
+  readonly #watched: readonly WatchedKey[];
   readonly #queue: TransactionQueue;
 
   constructor(
@@ -32,7 +32,7 @@ export class PendingExec extends PendingCommand {
     session: SessionSerial | null,
   ) {
     super(joinCommands({ watched, commands: queue.commands }), origin, queue.session ?? session);
-    this.watched = watched;
+    this.#watched = watched;
     this.#queue = queue;
   }
 
@@ -42,6 +42,16 @@ export class PendingExec extends PendingCommand {
 
   override get parts(): readonly Command[] {
     return this.#queue.commands;
+  }
+
+  override get calls(): readonly Command[] {
+    return this.parts;
+  }
+
+  override replaceCalls(commands: readonly Command[]): void {
+    const rest = commands.values();
+    this.#queue.prepare((command) => rest.next().value ?? command);
+    this.command = joinCommands({ watched: this.#watched, commands });
   }
 
   /** If the transaction has a SELECT, later commands must wait, because their database depends on the outcome. */

@@ -62,6 +62,8 @@ export class ReplicaWaits {
     if (!this.#replica.raftState.leadership) {
       for (const [origin, { onLost }] of [...this.#waits]) {
         this.remove(origin);
+        // Redis closes the connections that it unblocks.
+        if (origin.client.expectsRedis) origin.closeSoon();
         onLost();
       }
       return;
