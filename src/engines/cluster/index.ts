@@ -17,7 +17,7 @@ export {
   type Trap,
 } from './primary/command-watch.ts';
 export { type CallRelay, connectToRelay } from './primary/fault-socket.ts';
-export { connectToLeader, delay, findLeader } from './primary/leader-connection.ts';
+export { delay, findLeader } from './primary/leader-connection.ts';
 export {
   type Aim,
   type FaultEnd,

@@ -180,8 +180,9 @@ export class ScenarioRun {
   /** Runs a step of the library's own. Its error ends the exploration, whatever the scenario makes of it. */
   async #step<T>(work: () => Promise<T>): Promise<T> {
     try {
+      const result = await work();
       if (this.#isOver) throw badOption('this run of explore() is over');
-      return await work();
+      return result;
     } catch (error) {
       if (!this.#isOver) this.#trouble ??= { error };
       throw error;
