@@ -15,6 +15,7 @@ export {
   type Usage,
 } from './command-spec/command.ts';
 export type { WatchedKey } from './commands/fingerprint.ts';
+export { forgetSessionsCommand } from './commands/forget-sessions.ts';
 export { KeyWatch } from './commands/key-watch.ts';
 export { timeReply } from './commands/scripts/plain-commands.ts';
 export { argCountsOf, containerFields } from './commands/subcommands.ts';

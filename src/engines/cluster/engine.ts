@@ -49,6 +49,10 @@ export interface ClusterEngine {
   restoreDefaultUser?(): Promise<boolean>;
   /** Waits until the nodes have run the commands that they hold. Only an engine that owns its nodes has this. */
   drainClients?(): Promise<void>;
+  /** See `LocalCluster.clearNode`. Only an engine that owns its nodes has this. */
+  clearNode?(id: NodeId, isLeader: boolean): Promise<void>;
+  /** Makes the leader tell its followers now what is committed, if they would otherwise wait for a heartbeat. */
+  announceCommit?(leader: NodeId): void;
   /** Advances the stopped clock by at most `ms`. Omitted if the engine cannot stop time. */
   passTime?(ms: number): Promise<void>;
 }

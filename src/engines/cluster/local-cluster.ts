@@ -17,6 +17,7 @@ import {
   type HostedCluster,
   type Intent,
   type IntentPlan,
+  type NodeId,
   Planner,
   planCluster,
   type Question,
@@ -32,7 +33,7 @@ import { type AffectedNodes, ClusterVerbs } from './cluster-verbs.ts';
 import type { Departures } from './departures.ts';
 import { intentsToEndFaults } from './end-faults.ts';
 import type { ClusterEngine } from './engine.ts';
-import { JoinedThreads, ownThread } from './joined-threads.ts';
+import { JoinedThreads } from './joined-threads.ts';
 import { Relay } from './primary/relay.ts';
 import { startSentinelEngine } from './sentinel/sentinel-engine.ts';
 import { startSupervisor } from './supervisor.ts';
@@ -143,6 +144,11 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
     return this.#engine.isTemporary;
   }
 
+  /** True for a cluster of the library, which alone lets its process end. */
+  get isStartedByTest(): boolean {
+    return this.#threads.letProcessEnd === true;
+  }
+
   /** Returns the current view: everything that can be seen of the cluster. */
   view(): ClusterView {
     return this.#engine.board.view;
@@ -236,9 +242,22 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
     await this.#engine.drainClients?.();
   }
 
-  /** Counts the other processes and threads that are connected through `connectCluster`. */
-  async countOtherUsers(): Promise<number> {
-    return this.joinedThreads.countBeside(ownThread);
+  /**
+   * Restores what CONFIG SET has changed on a node, and empties its statistics and its SLOWLOG, LATENCY and ACL logs.
+   * A Raft leader also forgets the cluster's sessions, and a Redis server its own scripts.
+   * @throws {LetoError} LETO_NODE_STATE if it must be tried again
+   */
+  async clearNode(id: NodeId, isLeader: boolean): Promise<void> {
+    this.board.checkOpen();
+    await this.#engine.clearNode?.(id, isLeader);
+  }
+
+  /**
+   * Resolves with false if the caller must not reset the cluster, because another test file is using it. The thread that
+   * started a shared cluster is the global set-up, so it always may. For the others, see joined-threads.ts.
+   */
+  async takeTurn(): Promise<boolean> {
+    return true;
   }
 
   async #execute(plan: IntentPlan): Promise<ReturnType<Planner['complete']>> {

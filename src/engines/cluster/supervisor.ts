@@ -387,6 +387,14 @@ class Supervisor implements ClusterEngine {
     return leader !== null && this.#node(leader.id).restoreDefaultUser();
   }
 
+  async clearNode(id: NodeId, isLeader: boolean): Promise<void> {
+    await this.#node(id).clear(isLeader);
+  }
+
+  announceCommit(leader: NodeId): void {
+    this.#node(leader).post({ type: 'announceCommit' });
+  }
+
   async drainClients(): Promise<void> {
     await Promise.all([...this.#nodes.values()].map((node) => node.drainClients()));
   }

@@ -7,6 +7,7 @@ import type {
   ClusterView,
   FollowerMode,
   Intent,
+  NodeId,
   PresetName,
   Question,
   Telemetry,
@@ -36,6 +37,7 @@ export interface TestCluster {
   readonly board: Board;
   readonly dataDir: string;
   readonly isTemporary: boolean;
+  readonly isStartedByTest: boolean;
   readonly isClosed: boolean;
   readonly departures?: Departures | undefined;
   nowMs(): number;
@@ -43,7 +45,8 @@ export interface TestCluster {
   endFaults(): Promise<void>;
   restoreDefaultUser(): Promise<boolean>;
   drainClients(): Promise<void>;
-  countOtherUsers(): Promise<number>;
+  clearNode(id: NodeId, isLeader: boolean): Promise<void>;
+  takeTurn(waitMsMax: number): Promise<boolean>;
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
   waitForReady(timeoutMs?: number): Promise<void>;
   waitUntil(

@@ -7,6 +7,9 @@ import type { Board } from './watch/board.ts';
 
 /** How often to read the nodes' state from shared memory. The status reports that they post lag by up to 100 ms. */
 const refreshIntervalMs = 5;
+/** Most waits need only a few messages between threads, so the first readings come this often. */
+const firstRefreshIntervalMs = 1;
+const firstRefreshesMax = 20;
 /** Node fires a longer timer, such as one of `Infinity`, at once. */
 export const timeoutMsMax = 2 ** 31 - 1;
 
@@ -21,6 +24,7 @@ export function waitUntilCaughtUp(engine: ClusterEngine, timeoutMs: number): Pro
   for (const id of unread)
     void engine.refresh?.(id).then(() => unread.delete(id) && board.change(id, {}));
   let goal = { leadership: '', position: 0 };
+  const announceCommit = commitAnnouncer(engine);
   const reasons = (view: ClusterView) => {
     const { id, startedAtMs, report } = leaderOf(view) ?? {};
     // Redis loses offsets in a failover or a restart, so a goal holds for only one leadership.
@@ -29,11 +33,33 @@ export function waitUntilCaughtUp(engine: ClusterEngine, timeoutMs: number): Pro
       const position = isSupported(view, 'raft') ? report.commitIndex : report.lastLogIndex;
       goal = { leadership, position };
     }
+    announceCommit(view, goal.position);
     const known = whyNotReady(view, goal.position);
     return known.length > 0 ? known : [...unread].map((node) => `${node} does not answer`);
   };
   const what = () => `the cluster to be ready: ${reasons(board.view).join(', ')}`;
   return waitUntil(board, (view) => reasons(view).length === 0, timeoutMs, what);
+}
+
+/**
+ * Returns a function that has the leader announce its commit index once followers lack nothing else to reach
+ * `position`. Slowed or stopped time is left alone, because somebody is watching the messages.
+ */
+function commitAnnouncer(engine: ClusterEngine): (view: ClusterView, position: number) => void {
+  let announced = '';
+  return (view, position) => {
+    const { id, report: leader } = leaderOf(view) ?? {};
+    if (!id || !leader?.termStartIndex || view.speed < 1) return;
+    const wanted = Math.max(position, leader.termStartIndex);
+    const holders = view.nodes.filter(
+      ({ report }) => report?.lastLogTerm === leader.term && report.lastLogIndex >= wanted,
+    );
+    const isAnyUnaware = holders.some(({ report }) => report && report.commitIndex < wanted);
+    const occasion = `${leader.term} ${wanted} ${holders.length}`;
+    if (leader.commitIndex < wanted || !isAnyUnaware || occasion === announced) return;
+    announced = occasion;
+    engine.announceCommit?.(id);
+  };
 }
 
 /**
@@ -52,7 +78,7 @@ export function waitUntil(
     const settle = (finish: () => void) => {
       isDue = true;
       clearTimeout(timer);
-      clearInterval(refreshing);
+      clearTimeout(refreshing);
       stop();
       finish();
     };
@@ -74,7 +100,16 @@ export function waitUntil(
       () => settle(() => reject(timeoutError(what(), timeoutMs, board.view))),
       Math.min(timeoutMs, timeoutMsMax),
     );
-    const refreshing = setInterval(() => board.refreshRows(), refreshIntervalMs);
+    let refreshing: NodeJS.Timeout;
+    const refreshLater = (count: number) => {
+      const refresh = () => {
+        refreshLater(count + 1);
+        board.refreshRows();
+      };
+      const isEarly = count < firstRefreshesMax;
+      refreshing = setTimeout(refresh, isEarly ? firstRefreshIntervalMs : refreshIntervalMs);
+    };
+    refreshLater(0);
     // A node writes its row before it replies, so the first check sees all that has been acknowledged.
     board.refreshRows();
     checkSoon();

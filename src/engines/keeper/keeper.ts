@@ -58,6 +58,8 @@ export class Keeper {
         return this.#host(order.id).restoreDefaultUser();
       case 'drainClients':
         return drainClients(this.#host(order.id));
+      case 'clear':
+        return this.#host(order.id).serverState.clear();
       case 'links':
         return this.#network.setLinks(order.links);
       case 'close':

@@ -20,6 +20,7 @@ import type { RelayedNetwork } from './network.ts';
 import { readSentinel, readServer, sentinelQuestions, serverQuestions } from './readings.ts';
 import { RedisProcess } from './redis-process.ts';
 import type { RedisRoles } from './roles.ts';
+import { ServerState } from './server-state.ts';
 
 const pollMs = 100;
 
@@ -38,6 +39,7 @@ export class RedisHost {
   /** The node's settings. `openPorts` replaces the requested ports with the bound ones. */
   member: RedisMember;
   state: RunState = 'dead';
+  readonly serverState: ServerState;
   readonly #context: HostContext;
   readonly #processes = new Map<Part, RedisProcess>();
   #relays: Server[] = [];
@@ -48,6 +50,7 @@ export class RedisHost {
   constructor(member: RedisMember, context: HostContext) {
     this.member = member;
     this.#context = context;
+    this.serverState = new ServerState(member.id, (commands) => this.ask('server', commands));
   }
 
   get id(): NodeId {
@@ -82,8 +85,8 @@ export class RedisHost {
     });
     this.#processes.set(part, started);
     await started.untilServing();
-    if (part === 'sentinel')
-      await started.ask([['SENTINEL', 'DEBUG', ...sentinelPeriods(this.member)]]);
+    if (part === 'server') await this.serverState.noteConfig();
+    else await started.ask([['SENTINEL', 'DEBUG', ...sentinelPeriods(this.member)]]);
   }
 
   /** Reports the node as running, and polls its server and Sentinel until they exit. */
@@ -126,14 +129,16 @@ export class RedisHost {
   }
 
   /** Redis has no way in for its owner but its config file, so a server that refuses the commands is restarted. */
-  restoreDefaultUser(): Promise<void> {
-    return this.#serialize(async () => {
+  async restoreDefaultUser(): Promise<void> {
+    await this.#serialize(async () => {
       const server = this.state === 'running' ? this.#processes.get('server') : undefined;
       this.#restoresConfig = true;
       if (!server || (await restoreByCommand(server))) return;
       await this.#kill();
       await this.#restart();
     });
+    // A setting such as `masterauth` can lock the replicas out too. `clear` tries again, and reports a failure.
+    await this.serverState.restoreConfig().catch(() => {});
   }
 
   /** Sends commands to this node's Redis server or its Sentinel. Resolves with null if that one is unreachable. */

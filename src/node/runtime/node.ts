@@ -20,6 +20,7 @@ import {
   type ToNode,
   toNodeStatus,
 } from '../../core/control/index.ts';
+import { findCommand } from '../../core/kv/index.ts';
 import {
   beforeLog,
   bestTransferTarget,
@@ -47,6 +48,7 @@ import {
 import {
   answerRequests,
   ClientService,
+  clearNode,
   drainClients,
   type HttpModules,
   HttpServer,
@@ -54,6 +56,7 @@ import {
   type NodeAdminRequest,
   type NodeObserver,
   type NodeRequest,
+  ownRequest,
   type Passwords,
   RespServer,
   restoreDefaultUser,
@@ -396,6 +399,14 @@ export class Node {
           this.#post({ type: 'clientsDrained', number: message.number }),
         );
         break;
+      case 'clear':
+        void clearNode(this.#clients, message.isLeader).then((isDone) =>
+          this.#post({ type: 'cleared', number: message.number, isDone }),
+        );
+        break;
+      case 'announceCommit':
+        this.#announceCommit();
+        break;
       case 'clockChanged':
         this.#driver.clockChanged();
         this.#telemetry.clockChanged();
@@ -413,6 +424,13 @@ export class Node {
       default:
         unreachable(message);
     }
+  }
+
+  /** A linearizable read makes a leader send a round of heartbeats, which carry its commit index. */
+  #announceCommit(): void {
+    const spec = assertPresent(findCommand('dbsize'), 'no command counts the keys');
+    if (this.#replica.raftState.leadership)
+      this.#driver.request(ownRequest({ spec, args: [] }, () => {}));
   }
 
   #admin(command: NodeAdminRequest['command'], settle: NodeAdminRequest['settle']): void {

@@ -1,6 +1,6 @@
 /** Brings a cluster back to a clean state between two tests. */
 
-import { LetoError, thrownMessage } from '../../core/base/index.ts';
+import { badOption, LetoError, thrownMessage } from '../../core/base/index.ts';
 import {
   type ClientAccess,
   type ClusterView,
@@ -12,20 +12,28 @@ import {
 } from '../../core/control/index.ts';
 import { delay, type TestCluster, timeoutMsMax } from '../../engines/cluster/index.ts';
 import { ConnectionClosed } from '../../node/client/index.ts';
-import { answerMsMax, withConnection } from './node-connection.ts';
+import { type Ask, answerMsMax, withConnection } from './node-connection.ts';
 
 const retryMs = 20;
-/** The share of the remaining time for which a reset waits for clients, so that one that never stops cannot fail it. */
-const drainShare = 0.5;
+/** How long an earlier test file has to disconnect, before it counts as one that has ended without `close()`. */
+const turnMsMax = 2000;
 /** After this long, a node may have stopped reading a client's backlog, which it cannot tell from a client that never stops. */
 const wholeDrainMsMax = 5000;
 
-/** @throws {LetoError} LETO_TIMED_OUT, LETO_NODE_STATE, LETO_CLUSTER_GONE, or what keeps a node from starting */
+const busyClient =
+  'the commands of a busy client have not all run, and would write into the next test; ' +
+  'stop your application, and await its commands, at the end of each test';
+
+/**
+ * @throws {LetoError} LETO_BAD_OPTION and LETO_FAULT_MISSED before anything is changed; LETO_TIMED_OUT, LETO_NODE_STATE,
+ * LETO_CLUSTER_GONE, or what keeps a node from starting
+ */
 export async function resetCluster(
   cluster: TestCluster,
   access: ClientAccess,
   timeoutMs: number,
 ): Promise<void> {
+  if (!cluster.isTemporary && !cluster.isStartedByTest) throw durableError(cluster);
   const reset = new Reset(cluster, access, timeoutMs);
   let timer: NodeJS.Timeout | undefined;
   // Some steps, such as the restart of a node, have no time limit of their own.
@@ -35,12 +43,20 @@ export async function resetCluster(
   await Promise.race([reset.run(), late]).finally(() => clearTimeout(timer));
 }
 
-export function warnOfOtherUsers(name: string): void {
-  process.emitWarning(
-    `reset() ends the faults and deletes the keys of the cluster ${name}, but another process or thread is connected ` +
-      'to it; run the test files one after another (fileParallelism: false in Vitest, maxWorkers: 1 in Jest), ' +
+function durableError({ board, dataDir }: TestCluster): LetoError {
+  return badOption(
+    `reset() would delete all keys of the cluster ${board.view.cluster}, which no test has started and which keeps its ` +
+      `data in ${dataDir}; start a cluster for the tests with startCluster({ name }), or one without a data folder ` +
+      'from the command line, and pass that name to connectCluster',
+  );
+}
+
+function overlapError({ board }: TestCluster): LetoError {
+  return new LetoError(
+    'LETO_FAULT_MISSED',
+    `reset() would end the faults and delete the keys of another test file, which is using the cluster ${board.view.cluster} ` +
+      'at the same time; run the test files one after another (fileParallelism: false in Vitest, maxWorkers: 1 in Jest), ' +
       'or give each worker its own cluster',
-    'LetoWarning',
   );
 }
 
@@ -49,7 +65,7 @@ class Reset {
   readonly #access: ClientAccess;
   readonly #timeoutMs: number;
   readonly #deadlineMs: number;
-  /** For each node, what it has not done yet, or why it could not. */
+  /** For each node, and for the clients, what has not happened yet, or why it could not. */
   readonly #obstacles = new Map<string, string>();
   /** Set once the time is up. No step begins after that, because it would hit the next test. */
   #timeout: LetoError | null = null;
@@ -62,6 +78,8 @@ class Reset {
   }
 
   async run(): Promise<void> {
+    const hasTurn = await this.#step((ms) => this.#cluster.takeTurn(Math.min(turnMsMax, ms / 2)));
+    if (!hasTurn) throw overlapError(this.#cluster);
     // The faults of the last test may still cost a leader its term, or crash a node whose write was failing.
     while (!(await this.#attempt())) await delay(retryMs);
   }
@@ -91,11 +109,12 @@ class Reset {
     const problem = 'has not been emptied';
     if (!(await this.#onEachNode(problem, (node) => this.#unpause(node)))) return false;
     // Otherwise the writes that a fault has held up would run after FLUSHALL, and appear in the next test.
-    await this.#step((ms) => this.#drain(ms * drainShare));
+    await this.#drain();
     const leader = leaderOf(cluster.board.view);
     const isEmpty = await this.#onEachNode(problem, async (node, ms) => {
-      if (node.id === leader?.id)
-        await withConnection(node, this.#access, ms, (ask) => ask('flushall'));
+      const isLeader = node.id === leader?.id;
+      if (isLeader) await withConnection(node, this.#access, ms, flush);
+      await this.#step(() => cluster.clearNode(node.id, isLeader));
     });
     if (!leader || !isEmpty || !isRestored) return false;
     await this.#step((ms) => cluster.waitForReady(ms));
@@ -106,16 +125,15 @@ class Reset {
     );
   }
 
-  /** Waits for the commands that clients have sent, and warns if some may be left. */
-  async #drain(msMax: number): Promise<void> {
-    const deadlineMs = performance.now() + wholeDrainMsMax;
-    const drained = this.#cluster.drainClients().then(() => performance.now() < deadlineMs);
-    if (await Promise.race([drained, delay(Math.min(msMax, timeoutMsMax))])) return;
-    process.emitWarning(
-      'reset() may not have waited for all commands of a busy client, so its writes may appear in the next test; ' +
-        'stop your application, and await its commands, at the end of each test',
-      'LetoWarning',
-    );
+  /** Waits for the commands that clients have sent. Only a round that ends in time proves that none are left. */
+  async #drain(): Promise<void> {
+    this.#obstacles.set('clients', busyClient);
+    let deadlineMs: number;
+    do {
+      deadlineMs = performance.now() + wholeDrainMsMax;
+      await this.#step(() => this.#cluster.drainClients());
+    } while (performance.now() >= deadlineMs);
+    this.#obstacles.delete('clients');
   }
 
   /** Runs `work` with the time that is left. */
@@ -162,6 +180,11 @@ class Reset {
       },
     );
   }
+}
+
+async function flush(ask: Ask): Promise<void> {
+  await ask('flushall');
+  await ask('script', 'flush');
 }
 
 function isReadyOrCrashed(view: ClusterView): boolean {

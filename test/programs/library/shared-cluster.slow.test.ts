@@ -5,6 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
@@ -161,26 +162,135 @@ test('after reset(), log() still lists the earlier entries, so a test can mark w
   assert.equal((await leader.log({ from: Number(entries.at(-1)?.index) + 1 })).length, 1);
 });
 
-test('reset() warns once if another thread is connected, and not of the connections of its own', async (t) => {
-  const owner = await start(t, { nodes: 1 });
-  const [cluster] = await Promise.all([connect(t), connect(t)]);
-  const warnings = collectWarnings(t);
-  await owner.reset();
-  await cluster.reset();
-  assert.deepEqual(warnings, []);
-
+/** Starts a thread that stands for a test file. The function calls a method of its cluster, and returns the error's code. */
+async function startFile(t: TestContext) {
   const code = `const { parentPort } = require('node:worker_threads');
-    parentPort.on('message', () => {});
-    require(${JSON.stringify(root)}).connectCluster({ name: 'shared' }).then(() => parentPort.postMessage(''));`;
-  const other = endWithTest(t, new Worker(code, { eval: true }));
-  await once(other, 'message');
-  for (const each of [owner, cluster, cluster]) await each.reset();
-  assert.equal(warnings.length, 2);
-  assert.match(String(warnings), /cluster shared, but another process or thread is connected/);
+    const joined = require(${JSON.stringify(root)}).connectCluster({ name: 'shared' });
+    parentPort.on('message', (method) =>
+      joined.then((cluster) => cluster[method]()).then(() => 'done', ({ code }) => code).then((end) => parentPort.postMessage(end)));`;
+  const worker = endWithTest(t, new Worker(code, { eval: true }));
+  const call = async (method: string) => {
+    worker.postMessage(method);
+    return (await once(worker, 'message'))[0];
+  };
+  await call('waitForReady');
+  return call;
+}
 
-  await other.terminate();
+test('reset() accepts a global set-up, an idle connection, and earlier files, even one that forgot close()', async (t) => {
+  const owner = await start(t, { nodes: 1 });
+  await owner.reset();
+  const [, closing, forgetful] = await Promise.all([startFile(t), startFile(t), startFile(t)]);
+  const ends = [await closing('reset'), await closing('close'), await forgetful('reset')];
+  assert.deepEqual(ends, ['done', 'done', 'done']);
+  for (const cluster of [await connect(t), await connect(t), owner]) await cluster.reset();
+});
+
+test('reset() fails, and deletes nothing, if another file uses the cluster at the same time', async (t) => {
+  await start(t, { nodes: 1 });
+  const [cluster, other] = await Promise.all([connect(t), startFile(t)]);
+  assert.equal(await other('reset'), 'done');
+  await cluster.reset();
+  await cluster.client().set('a', 'b');
+  assert.equal(await other('reset'), 'LETO_FAULT_MISSED');
+  assert.equal(await cluster.client().get('a'), 'b');
+});
+
+test('reset() refuses a cluster with a data folder, unless a test has started it', async (t) => {
+  const dataDir = join(program.home, 'durable');
+  const up = (...flags: string[]) =>
+    program.run('up', '-d', '--name', name, '--port', '0', '--nodes', '1', ...flags);
+  const down = () => program.run('down', '--name', name);
+  t.after(down);
+  await up();
   await (await connect(t)).reset();
-  assert.equal(warnings.length, 2);
+  await down();
+
+  await up('--data-dir', dataDir);
+  const durable = await connect(t);
+  await durable.client().set('a', 'b');
+  await assert.rejects(durable.reset(), {
+    code: 'LETO_BAD_OPTION',
+    message: /no test has started/,
+  });
+  assert.equal(await durable.client().get('a'), 'b');
+  await down();
+
+  const owner = await start(t, { nodes: 1, dataDir: join(program.home, 'tested') });
+  for (const cluster of [owner, await connect(t)]) await cluster.reset();
+});
+
+test('reset() forgets sessions on all nodes, also after a restart, and a session may go on', async (t) => {
+  const cluster = await start(t, { follower: 'proxy' });
+  const increment = async (serial: number) => {
+    const client = await TestClient.connect(t, (await cluster.leader()).port);
+    await client.ask(`raft session shop ${serial}`);
+    return [await client.ask('incr orders'), await client.ask('exists orders')];
+  };
+  for (const serial of [5, 5, 1, 2]) {
+    assert.deepEqual(await increment(serial), [1, 1]);
+    await (await connect(t)).reset();
+  }
+  await cluster.kill('all');
+  await cluster.restart('all');
+  await cluster.waitForReady();
+  assert.deepEqual(await increment(2), [1, 1]);
+});
+
+for (const engine of ['raft', 'sentinel'] as const)
+  test(`reset() restores the settings, and clears the scripts and logs of every node, on the engine ${engine}`, {
+    skip: engine === 'sentinel' && skip,
+  }, async (t) => {
+    await start(t, {
+      engine,
+      notifyKeyspaceEvents: 'Kg',
+      ...(engine === 'raft' && { follower: 'proxy' }),
+    });
+    const cluster = await connect(t);
+    const askAll = (...lines: string[]) =>
+      Promise.all(
+        cluster.view().nodes.map(async ({ respPort }) => {
+          const client = await TestClient.connect(t, Number(respPort));
+          const replies = [];
+          for (const line of lines) replies.push(await client.ask(line));
+          return replies;
+        }),
+      );
+    const script = 'return';
+    const sha = createHash('sha1').update(script).digest('hex');
+    const changes = [
+      'notify-keyspace-events Ex',
+      'slowlog-log-slower-than 0',
+      'slowlog-max-len 7',
+      'latency-monitor-threshold 1',
+    ];
+    const settings = changes.map((change) => `config get ${change.split(' ')[0]}`);
+    const describe = () => askAll(...settings, 'acl log', `script exists ${sha}`);
+    const before = await describe();
+    await askAll(...changes.map((change) => `config set ${change}`), `script load ${script}`);
+    await askAll('auth nobody wrong', 'echo earlier', 'config rewrite');
+    assert.notDeepEqual(await describe(), before);
+    await cluster.reset();
+    assert.doesNotMatch(String(await askAll('slowlog get', 'info commandstats')), /echo/);
+    assert.deepEqual(await describe(), before);
+    await cluster.kill('n3');
+    await cluster.restart('n3');
+    await cluster.waitForReady();
+    assert.deepEqual(await describe(), before);
+  });
+
+test('reset() undoes settings that keep real Redis from writing or replicating', {
+  skip,
+}, async (t) => {
+  const cluster = await start(t, { engine: 'sentinel' });
+  await cluster.transfer();
+  await cluster.waitForReady();
+  const leader = await cluster.leader();
+  const client = await TestClient.connect(t, leader.port);
+  await client.check(['config set min-replicas-to-write 9 maxmemory 1', '+OK']);
+  await cluster.reset();
+  assert.equal((await cluster.leader()).id, leader.id);
+  assert.equal(await cluster.client().incr('a'), 1);
 });
 
 test('a reset() that times out names the node and the reason', async (t) => {
@@ -293,13 +403,6 @@ test('reset() keeps a password and a selector that were added to the default use
     await client.check(['auth added', '+OK'], ['set a 1', '+OK']);
     assert.deepEqual(await cluster.client().acl('LIST'), before);
   }
-});
-
-test("on the engine sentinel, client() connects to the leader's TCP port", { skip }, async (t) => {
-  const cluster = await start(t, { engine: 'sentinel', nodes: 1 });
-  const client = cluster.client();
-  await client.ping();
-  assert.equal(client.stream.remotePort, (await cluster.leader()).port);
 });
 
 test('reset() restores a default user that Redis has saved in its config file', {

@@ -35,7 +35,10 @@ export interface KeeperPlan {
 export type KeeperOrder =
   | { readonly type: 'start'; readonly plan: KeeperPlan }
   | { readonly type: 'kill' | 'restart' | 'pause' | 'resume' | 'transfer'; readonly id: NodeId }
-  | { readonly type: 'refresh' | 'restoreDefaultUser' | 'drainClients'; readonly id: NodeId }
+  | {
+      readonly type: 'refresh' | 'restoreDefaultUser' | 'drainClients' | 'clear';
+      readonly id: NodeId;
+    }
   | { readonly type: 'links'; readonly links: readonly FaultyLink[] }
   | { readonly type: 'keys'; readonly id: NodeId; readonly prefix: string; readonly max: number }
   | { readonly type: 'close' };

@@ -44,6 +44,10 @@ export type ToNode<Port> =
   | { readonly type: 'restoreDefaultUser'; readonly number: number }
   /** Asks the node to answer with `clientsDrained` once it has run the commands that it has received so far. */
   | { readonly type: 'drainClients'; readonly number: number }
+  /** Asks the node to remove what a test has left besides keys and scripts. `cleared` is the answer. */
+  | { readonly type: 'clear'; readonly number: number; readonly isLeader: boolean }
+  /** Asks the leader to tell the followers its commit index now, and not with the next heartbeat. */
+  | { readonly type: 'announceCommit' }
   /** The cluster's clock changed speed. The node reschedules timers, and handles queued messages if time now runs. */
   | { readonly type: 'clockChanged' }
   /**
@@ -94,6 +98,7 @@ export type FromNode =
   | { readonly type: 'adminAnswered'; readonly number: number; readonly outcome: AdminOutcome }
   | { readonly type: 'defaultUserRestored'; readonly number: number; readonly isDone: boolean }
   | { readonly type: 'clientsDrained'; readonly number: number }
+  | { readonly type: 'cleared'; readonly number: number; readonly isDone: boolean }
   /** The node has caught up, and knows of ACL users. Sent once. */
   | { readonly type: 'hasUsers' }
   | { readonly type: 'stepReport'; readonly number: number; readonly report: StepReport }

@@ -5,6 +5,7 @@
 
 import { assert, type ByteString, encodeNumber, LetoError, printable } from '../../base/index.ts';
 import type { Command, CommandSpec } from '../command-spec/command.ts';
+import { forgetSessionsCommand } from '../commands/forget-sessions.ts';
 import { findCommand } from '../commands/table.ts';
 import { type CommandReader, encodeBytes, isEncodable } from '../encoding/entry-fields.ts';
 import { EntryReader } from '../encoding/entry-reader.ts';
@@ -257,7 +258,8 @@ type Draft<T> = { -readonly [Field in keyof T]: T[Field] };
 let latestSpec: CommandSpec | undefined;
 
 function specOf(name: ByteString): CommandSpec {
-  if (latestSpec?.name !== name) latestSpec = findCommand(name);
+  if (latestSpec?.name !== name)
+    latestSpec = name === forgetSessionsCommand.name ? forgetSessionsCommand : findCommand(name);
   if (!latestSpec) throw newerVersion(`the log holds the command ${printable(name, nameCharsMax)}`);
   return latestSpec;
 }

@@ -53,6 +53,12 @@ export class ForgottenSessions {
     this.older.delete(hash);
   }
 
+  clear(): void {
+    this.newer = new Map();
+    this.older = new Map();
+    this.isComplete = true;
+  }
+
   /** Returns a function that undoes the `add` of the given ids, if nothing else has changed since this call. */
   save(): (ids: readonly ByteString[]) => void {
     const { newer, older, isComplete } = this;

@@ -92,6 +92,12 @@ export class Sessions {
     return this.#sessions.values();
   }
 
+  /** @internal Forgets all sessions without a trace, so that any id and serial begin a new one. */
+  clear(): void {
+    this.#sessions.clear();
+    this.forgotten.clear();
+  }
+
   /** Forgets the sessions that have not been used for sessionTtlMs. */
   expire(logTimeMs: number, rules: RuleSet): void {
     if (this.#sessions.size > 0) this.#expireOldest(logTimeMs, rules);

@@ -5,6 +5,7 @@
 
 import { assert, type ByteString, okReply, type Reply } from '../../base/index.ts';
 import type { Command, CommandSpec } from '../command-spec/command.ts';
+import { forgetSessionsCommand } from '../commands/forget-sessions.ts';
 import { longestScriptUs, scriptUseOf, trialEnded } from '../commands/scripts/trial.ts';
 import { findCommand } from '../commands/table.ts';
 import { transactionWords } from '../commands/transaction.ts';
@@ -188,6 +189,7 @@ export class StateMachine {
       this.keyspace.rules = findRuleSet(this.ruleSets, ruleSet);
     this.#applyTime(logTimeMs);
     if (dateMs !== undefined) this.keyspace.dateAheadMs = dateMs - logTimeMs;
+    if (command.spec === forgetSessionsCommand) this.sessions.clear();
     if (session === null) return this.runWithin(usedBytesMax, command);
     return this.#runOnce(session, usedBytesMax, command);
   }

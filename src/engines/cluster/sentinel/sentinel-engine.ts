@@ -162,6 +162,10 @@ class SentinelEngine implements ClusterEngine {
     return true;
   }
 
+  async clearNode(id: NodeId): Promise<void> {
+    await this.#keeper.order({ type: 'clear', id });
+  }
+
   async drainClients(): Promise<void> {
     await allDone(
       this.board.view.nodes.map(({ id }) => this.#keeper.order({ type: 'drainClients', id })),

@@ -8,6 +8,7 @@ import {
   checkSupported,
   type Intent,
   isEndOfCluster,
+  type NodeId,
   type Question,
   resolveNode,
   type Telemetry,
@@ -43,6 +44,7 @@ export class ConnectedCluster implements TestCluster {
   readonly board: Board;
   readonly dataDir: string;
   readonly isTemporary: boolean;
+  readonly isStartedByTest: boolean;
   readonly clientSettings: ClientSettings;
   readonly #client: ControlClient;
   /** How far the clock of the cluster's process is ahead of our `performance.now()`. */
@@ -55,6 +57,7 @@ export class ConnectedCluster implements TestCluster {
     this.#aheadMs = joined.nowMs - performance.now();
     this.dataDir = joined.dataDir;
     this.isTemporary = joined.isTemporary;
+    this.isStartedByTest = joined.isStartedByTest;
     this.clientSettings = joined.clientSettings;
     this.board = new RemoteBoard(joined.view, client);
     this.board.onTelemetry((telemetry) => this.#watchers.emit(telemetry));
@@ -112,9 +115,12 @@ export class ConnectedCluster implements TestCluster {
     await this.#client.call(methods().drainClients, null);
   }
 
-  /** A cluster that has ended has no users. */
-  countOtherUsers(): Promise<number> {
-    return this.#client.call(methods().countOtherUsers, null).catch(() => 0);
+  async clearNode(id: NodeId, isLeader: boolean): Promise<void> {
+    await this.#client.call(methods().clearNode, { id, isLeader });
+  }
+
+  takeTurn(waitMsMax: number): Promise<boolean> {
+    return this.#client.call(methods().takeTurn, { waitMsMax });
   }
 
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {

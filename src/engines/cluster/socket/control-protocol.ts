@@ -13,6 +13,7 @@ import type {
   ClusterView,
   Intent,
   LinesAnswer,
+  NodeId,
   Question,
   Status,
   Telemetry,
@@ -47,6 +48,7 @@ interface Joiner {
 export interface JoinedCluster extends DatedView {
   readonly dataDir: string;
   readonly isTemporary: boolean;
+  readonly isStartedByTest: boolean;
   readonly clientSettings: ClientSettings;
 }
 
@@ -62,11 +64,12 @@ export interface FeedSubscription {
 function defineLibraryMethods() {
   const { NotificationType, RequestType } = loadJsonRpc();
   type Dispatched = { readonly nodes: readonly string[]; readonly fault: number | null };
+  type NodeToClear = { readonly id: NodeId; readonly isLeader: boolean };
   return {
     /** Returns the cluster's state. Later changes are sent as `changed` notifications, once `follow` was called. */
     join: new RequestType<Joiner, JoinedCluster, ErrorData>('join'),
-    /** Counts the joined threads, apart from the caller's. */
-    countOtherUsers: new RequestType<null, number, ErrorData>('countOtherUsers'),
+    /** Asks whether the caller's thread may reset the cluster. */
+    takeTurn: new RequestType<{ readonly waitMsMax: number }, boolean, ErrorData>('takeTurn'),
     follow: new RequestType<FeedSubscription, void, ErrorData>('follow'),
     /** Sends the changes that are still waiting. */
     refresh: new RequestType<null, void, ErrorData>('refresh'),
@@ -76,6 +79,7 @@ function defineLibraryMethods() {
     endFaults: new RequestType<null, void, ErrorData>('endFaults'),
     restoreDefaultUser: new RequestType<null, boolean, ErrorData>('restoreDefaultUser'),
     drainClients: new RequestType<null, void, ErrorData>('drainClients'),
+    clearNode: new RequestType<NodeToClear, void, ErrorData>('clearNode'),
     untilReady: new RequestType<{ readonly timeoutMs?: number }, void, ErrorData>('untilReady'),
     nodeLines: new NotificationType<{ node: string; lines: readonly string[] }>('nodeLines'),
   };

@@ -37,18 +37,23 @@ export function answerLibraryRequests(
     connection.onDispose(() => cluster.joinedThreads.delete(connection));
     const clientSettings = await cluster.clientSettings();
     feed.collectChanges(cluster);
-    const { dataDir, isTemporary } = cluster;
-    return { view: cluster.view(), nowMs: cluster.nowMs(), dataDir, isTemporary, clientSettings };
+    const { dataDir, isTemporary, isStartedByTest } = cluster;
+    const facts = { dataDir, isTemporary, isStartedByTest, clientSettings };
+    return { view: cluster.view(), nowMs: cluster.nowMs(), ...facts };
   });
-  answer(methods().countOtherUsers, (cluster) => cluster.joinedThreads.countBeside(thread));
+  answer(methods().takeTurn, (cluster, { waitMsMax }) =>
+    cluster.joinedThreads.takeTurn(thread, waitMsMax),
+  );
   answer(methods().follow, (cluster, subscription) => feed.follow(cluster, subscription));
   answer(methods().refresh, (cluster) => cluster.board.refreshRows());
   answer(methods().untilReady, (cluster, { timeoutMs }) => cluster.waitForReady(timeoutMs));
   answer(methods().endFaults, (cluster) => cluster.endFaults());
   answer(methods().restoreDefaultUser, (cluster) => cluster.restoreDefaultUser());
   answer(methods().drainClients, (cluster) => cluster.drainClients());
+  answer(methods().clearNode, (cluster, { id, isLeader }) => cluster.clearNode(id, isLeader));
   answer(methods().undoFault, (_, fault) => undos.get(fault)?.());
   answer(methods().dispatchFault, async (cluster, intent) => {
+    cluster.joinedThreads.acted(thread);
     const { nodes, undo } = await cluster.dispatchFault(intent);
     if (!undo) return { nodes, fault: null };
     faultCount += 1;

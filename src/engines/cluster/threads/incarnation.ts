@@ -74,6 +74,7 @@ export class Incarnation {
   readonly #adminRequests = new PendingRequests<AdminOutcome>();
   readonly #questions = new PendingRequests<NodeAnswer>();
   readonly #restorations = new PendingRequests<boolean>();
+  readonly #clearings = new PendingRequests<boolean>();
   readonly #drains = new PendingRequests<true>();
   /** Link fault updates that the thread has not acknowledged yet. */
   readonly #linkFaults = new PendingRequests<true>();
@@ -153,6 +154,12 @@ export class Incarnation {
   async restoreDefaultUser(): Promise<boolean> {
     const post = (number: number) => this.post({ type: 'restoreDefaultUser', number });
     return (await this.#restorations.send(post)) ?? false;
+  }
+
+  /** Resolves with false if the node fails to, or dies or is paused first. */
+  async clear(isLeader: boolean): Promise<boolean> {
+    const post = (number: number) => this.post({ type: 'clear', number, isLeader });
+    return (await this.#clearings.send(post)) ?? false;
   }
 
   async drainClients(): Promise<void> {
@@ -258,6 +265,9 @@ export class Incarnation {
       case 'defaultUserRestored':
         this.#restorations.settle(message.number, message.isDone);
         break;
+      case 'cleared':
+        this.#clearings.settle(message.number, message.isDone);
+        break;
       case 'clientsDrained':
         this.#drains.settle(message.number, true);
         break;
@@ -270,6 +280,7 @@ export class Incarnation {
           this.#adminRequests,
           this.#questions,
           this.#restorations,
+          this.#clearings,
           this.#drains,
         ])
           requests.end();
@@ -333,6 +344,7 @@ export class Incarnation {
       this.#adminRequests,
       this.#questions,
       this.#restorations,
+      this.#clearings,
       this.#drains,
       this.#linkFaults,
     ])

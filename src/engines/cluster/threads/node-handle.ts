@@ -185,6 +185,14 @@ export class NodeHandle {
     return !this.isPaused && ((await this.#incarnation?.restoreDefaultUser()) ?? false);
   }
 
+  /** @throws {LetoError} LETO_NODE_STATE if the node is dead or paused, or no longer leads although it should */
+  async clear(isLeader: boolean): Promise<void> {
+    this.checkAnswers();
+    if (await this.#incarnation?.clear(isLeader)) return;
+    this.checkAnswers();
+    throw stateError(`${this.id} no longer leads`);
+  }
+
   /** Resolves once the node has run the commands that it holds, or cannot, because it is paused or dead. */
   async drainClients(): Promise<void> {
     if (!this.isPaused) await this.#incarnation?.drainClients();

@@ -101,6 +101,7 @@ export class NodeEventRouter implements NodeLifecycleHandlers {
       case 'questionAnswered':
       case 'defaultUserRestored':
       case 'clientsDrained':
+      case 'cleared':
       case 'hasUsers':
       case 'ended':
         // These message types were already handled in threads/.

@@ -13,6 +13,7 @@ import { hasOnlyEventLetters, keyspaceEventLetters, size } from '../../../core/c
 import { databaseCount, matchesGlob } from '../../../core/kv/index.ts';
 import type { NodeContext } from '../node-context.ts';
 import { namesMax } from '../server-limits.ts';
+import { Statistics } from '../statistics/statistics.ts';
 import { parseInteger } from './integers.ts';
 import type { Args, CommandContext, ServerCommand } from './server-command.ts';
 import { withSubcommands } from './subcommands.ts';
@@ -21,6 +22,8 @@ interface Parameter {
   readonly read: (node: NodeContext) => string | number;
   /** Validates a new value. Returns a function that applies it, or an error message. */
   readonly parse?: (text: string) => string | ((node: NodeContext) => void);
+  /** Undoes what `parse` has applied. */
+  readonly restore?: (node: NodeContext) => void;
   /** Converts a CONFIG SET value, such as `1kb`, to CONFIG GET's form, to compare it with the current value. */
   readonly normalize?: (text: string) => string;
 }
@@ -53,6 +56,9 @@ function numeric<Field extends string>(
         ownerIn(statistics)[field] = value;
       };
     },
+    restore: ({ statistics, settings }) => {
+      ownerIn(statistics)[field] = ownerIn(new Statistics(settings.hideValues))[field];
+    },
   };
 }
 
@@ -77,11 +83,9 @@ const parameters: ReadonlyMap<string, Parameter> = new Map(
       read: ({ keyNotifications }) => keyNotifications.letters,
       parse: (letters) =>
         hasOnlyEventLetters(letters)
-          ? ({ keyNotifications, replica }) => {
-              keyNotifications.choose(letters);
-              keyNotifications.follow(replica.machine.keyspace);
-            }
+          ? (node) => chooseEvents(node, letters)
           : `Invalid event class character. Use '${keyspaceEventLetters}'.`,
+      restore: (node) => chooseEvents(node, node.settings.notifyKeyspaceEvents),
     },
     port: fixed(({ addresses, settings }) => addresses.get(settings.id)?.port ?? 0),
     'proto-max-bulk-len': fixedSize(valueBytesMax),
@@ -94,6 +98,16 @@ const parameters: ReadonlyMap<string, Parameter> = new Map(
     'zset-max-listpack-value': fixedSize(64),
   }),
 );
+
+function chooseEvents({ keyNotifications, replica }: NodeContext, letters: string): void {
+  keyNotifications.choose(letters);
+  keyNotifications.follow(replica.machine.keyspace);
+}
+
+/** Gives every parameter the value with which the node started. */
+export function restoreConfig(node: NodeContext): void {
+  for (const { restore } of parameters.values()) restore?.(node);
+}
 
 function runGet({ node }: CommandContext, patterns: Args): Reply {
   if (patterns.length > namesMax) {
