@@ -8,7 +8,7 @@ export const hasRedis = ['redis-server', 'valkey-server'].some(
 
 /** Starts real Redis servers for one test, and points `REDIS_URL` at them. */
 export async function startRedis() {
-  const cluster = await startCluster({ preset: 'managed-redis', engine: 'sentinel' });
+  const cluster = await startCluster({ engine: 'sentinel' });
   onTestFinished(() => cluster.close());
   process.env.REDIS_URL = cluster.primaryUrl;
   return cluster;

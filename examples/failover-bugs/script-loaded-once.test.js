@@ -6,8 +6,6 @@ import { start } from './start.js';
 test('a script runs after a restart of Redis', async () => {
   const app = await start(versions);
 
-  // Raft keeps scripts through a restart, so delete them as a restart of Redis would.
-  await cluster.client().script('FLUSH');
   await cluster.kill('all');
   await cluster.restart('all');
 

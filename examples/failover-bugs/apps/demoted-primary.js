@@ -1,14 +1,12 @@
 // After a planned failover, an open connection leads to a replica, which answers every write with READONLY.
 
-import { connect } from './connect.js';
+import { connect, leaveDemotedPrimary } from './connect.js';
 
 function sessions(options) {
   const redis = connect(options);
   return { save: (user) => redis.set(`session:${user}`, Date.now()) };
 }
 
-export const wrong = () => sessions({});
+export const wrong = () => sessions({ reconnectOnError: null });
 
-// With 2, ioredis reconnects and sends the command again.
-export const right = () =>
-  sessions({ reconnectOnError: ({ message }) => (message.includes('READONLY') ? 2 : false) });
+export const right = () => sessions({ reconnectOnError: leaveDemotedPrimary });

@@ -3,7 +3,7 @@
 import { connect } from './connect.js';
 
 function service(probe) {
-  const redis = connect({ commandTimeout: 5000 });
+  const redis = connect({ commandTimeout: 5000, reconnectOnError: null });
   const works = (command) =>
     command.then(
       () => true,

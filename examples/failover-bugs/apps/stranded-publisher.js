@@ -3,10 +3,7 @@
 import { connect } from './connect.js';
 
 async function chat(beforeSending) {
-  const publisher = connect({
-    reconnectOnError: ({ message }) => (message.includes('READONLY') ? 2 : false),
-  });
-  const subscriber = connect();
+  const [publisher, subscriber] = [connect(), connect()];
   const received = [];
   subscriber.on('message', (_, text) => received.push(text));
   await Promise.all([publisher.ping(), subscriber.subscribe('chat')]);

@@ -6,5 +6,5 @@ const redis = createClient({ url: process.env.REDIS_URL });
 if (process.argv[2] === 'right') redis.on('error', () => {});
 await redis.connect();
 
-process.on('message', async () => process.send(await redis.ping()));
+process.on('message', async () => process.send(await redis.ping().catch(String)));
 process.send('started');
