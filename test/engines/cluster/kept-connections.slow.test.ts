@@ -4,6 +4,8 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Queue, Worker } from 'bullmq';
+import { Redis } from 'ioredis';
 import { sha1 } from '../../../src/core/lua/index.ts';
 import {
   type Cluster,
@@ -23,6 +25,10 @@ process.env.LETO_CLUSTER_HOME = String(program.env.LETO_CLUSTER_HOME);
 const start = (t: TestContext, options: StartOptions = {}) =>
   endWithTest(t, startCluster({ preset: 'managed-redis', ...options }));
 const dial = (t: TestContext, url: string) => TestClient.connect(t, Number(new URL(url).port));
+
+const unblocked =
+  '-UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)';
+const [script, callOfScript] = ['eval return(1) 0', `evalsha ${sha1('return(1)')} 0`];
 
 async function application(t: TestContext, cluster: Cluster): Promise<TestClient> {
   const client = await dial(t, cluster.primaryUrl);
@@ -110,6 +116,46 @@ for (const engine of ['raft', 'sentinel'] as const) {
     },
   );
 
+  test(
+    `on ${engine}, a transfer unblocks and disconnects the clients that wait, but XREAD may then wait again`,
+    options,
+    async (t) => {
+      const cluster = await start(t, { engine });
+      const idle = await application(t, cluster);
+      await idle.check(['xgroup create events g $ mkstream', '+OK']);
+      const untilBlocked = (count: number) =>
+        until(async () =>
+          String(await idle.ask('info clients')).includes(`blocked_clients:${count}\r`),
+        );
+      const waits = [
+        'brpop jobs 0',
+        'blmove jobs active left left 100',
+        'xreadgroup group g a block 0 streams events >',
+        'xread block 0 streams events $',
+        'wait 3 0',
+      ];
+      const consumers = await Array.fromAsync(waits, async (wait) => {
+        const consumer = await application(t, cluster);
+        consumer.send(wait, 'ping');
+        return consumer;
+      });
+      await untilBlocked(waits.length);
+
+      await cluster.transfer();
+      for (const consumer of consumers) {
+        await until(() => consumer.socket.destroyed);
+        assert.equal(consumer.received, `${unblocked}\r\n`);
+      }
+
+      await cluster.waitForReady();
+      const reader = await application(t, cluster);
+      idle.send('xread block 0 streams events 0');
+      await reader.ask('xadd events 1-1 a 1');
+      assert.deepEqual(await idle.value(), [['events', [['1-1', ['a', '1']]]]]);
+      await idle.check(['brpop jobs 0', /^-READONLY/]);
+    },
+  );
+
   test(`on ${engine}, keys expire during a hang, and the leader stays`, options, async (t) => {
     const cluster = await start(t, { engine });
     const kept = await application(t, cluster);
@@ -131,11 +177,83 @@ for (const engine of ['raft', 'sentinel'] as const) {
   });
 }
 
-test('on real Redis, a blocked client gets UNBLOCKED after a transfer', { skip }, async (t) => {
-  const cluster = await start(t, { engine: 'sentinel' });
-  const consumer = await application(t, cluster);
-  const [reply] = await Promise.all([consumer.ask('brpop jobs 0'), cluster.transfer()]);
-  assert.match(String(reply), /^-UNBLOCKED/);
+test('a single node forgets its scripts in a restart, but not its functions', async (t) => {
+  const cluster = await start(t, { nodes: 1 });
+  await (await application(t, cluster)).check(
+    [script, 1],
+    ["function load #!lua\tname=a\nredis.register_function('f',function()return(2)end)", 'a'],
+  );
+  await cluster.kill('all');
+  await cluster.restart('all');
+  await cluster.waitForReady();
+  const client = await application(t, cluster);
+  await client.check(
+    [callOfScript, /^-NOSCRIPT/],
+    ['fcall f 0', 2],
+    [script, 1],
+    [callOfScript, 1],
+  );
+});
+
+test('after a failover back to a former leader, only the connections that stayed there have its scripts', async (t) => {
+  const cluster = await start(t);
+  const [first, kept] = [await cluster.leader(), await application(t, cluster)];
+  await kept.check([script, 1]);
+  await cluster.transfer();
+  await cluster.waitForReady();
+  await cluster.transfer(first);
+  await cluster.waitForReady();
+  await kept.check([callOfScript, 1]);
+  await (await application(t, cluster)).check(
+    [callOfScript, /^-NOSCRIPT/],
+    [script, 1],
+    [callOfScript, 1],
+  );
+});
+
+test('without `keepConnections`, the clients of the primary port keep their scripts through a failover', async (t) => {
+  const cluster = await start(t, { keepConnections: false });
+  await (await application(t, cluster)).check([script, 1]);
+  await cluster.transfer();
+  await cluster.waitForReady();
+  await (await application(t, cluster)).check([callOfScript, 1]);
+});
+
+test("BullMQ and ioredis's defineCommand recover from lost scripts and from UNBLOCKED", async (t) => {
+  const cluster = await start(t);
+  const connection = {
+    port: Number(new URL(cluster.primaryUrl).port),
+    host: '127.0.0.1',
+    maxRetriesPerRequest: null,
+    reconnectOnError: ({ message }: Error) => (message.includes('READONLY') ? 2 : false),
+  } as const;
+  const redis = endWithTest(
+    t,
+    new Redis(connection).on('error', () => {}),
+  );
+  redis.defineCommand('count', { numberOfKeys: 1, lua: "return redis.call('incr', KEYS[1])" });
+  const count = () => (redis as Redis & { count(key: string): Promise<number> }).count('visits');
+  const done = new Set<string>();
+  const queue = new Queue('jobs', { connection }).on('error', () => {});
+  atEnd(t, () => queue.close());
+  const work = async ({ name }: { name: string }) => void done.add(name);
+  const worker = new Worker('jobs', work, { connection, runRetryDelay: 50 }).on('error', () => {});
+  atEnd(t, () => worker.close(true));
+
+  const faults = [
+    async () => {},
+    () => cluster.transfer(),
+    async () => (await cluster.leader()).kill().then(() => cluster.restart('all')),
+    () => cluster.kill('all').then(() => cluster.restart('all')),
+  ];
+  for (const [round, fault] of faults.entries()) {
+    await fault();
+    await cluster.waitForReady();
+    assert.equal(await count(), round + 1);
+    await queue.add(`job${round}`, {});
+    await until(async () => (await queue.getCompletedCount()) === round + 1);
+    assert.ok(done.has(`job${round}`));
+  }
 });
 
 test('a new connection is not closed while all nodes are paused, but goes to the frozen leader', async (t) => {

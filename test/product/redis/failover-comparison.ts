@@ -9,6 +9,7 @@ import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type Cluster,
+  type ClusterNode,
   type StartOptions,
   startCluster,
 } from '../../../src/programs/library/index.ts';
@@ -46,6 +47,31 @@ const restart: Fault = async (cluster) => {
   await cluster.kill('all');
   await cluster.restart('all');
 };
+
+type Step = (cluster: Cluster, old: ClusterNode) => Promise<unknown>;
+
+/** Returns a fault in which the leader is out of reach until another has taken over. */
+function lossOfLeader(begin: Step, end: Step): Fault {
+  return async (cluster) => {
+    const old = await cluster.leader();
+    await begin(cluster, old);
+    await cluster.waitForLeader({ not: old });
+    await end(cluster, old);
+  };
+}
+
+const death = lossOfLeader(
+  (_, old) => old.kill(),
+  (_, old) => old.restart(),
+);
+const pause = lossOfLeader(
+  (_, old) => old.pause(),
+  (_, old) => old.resume(),
+);
+const isolation = lossOfLeader(
+  (cluster, old) => cluster.isolate(old.id),
+  (cluster) => cluster.heal(),
+);
 
 const startOfTransfer: Fault = (cluster, play) =>
   slowly(cluster, () => Promise.all([cluster.transfer(), sleep(0).then(play)]));
@@ -168,11 +194,20 @@ class Comparison {
   }
 }
 
+const alike = (when: string, check: (t: TestContext) => Promise<void>) =>
+  test(`the engines answer alike ${when}`, { skip }, check);
+
+/** Like `compareEngines`, for the failovers that nobody has planned. */
+export function compareLossesOfLeader(scenes: readonly Scene[]): void {
+  const comparison = new Comparison(scenes);
+  alike('after the death of the primary', (t) => comparison.after(t, death));
+  alike('after a paused primary was replaced', (t) => comparison.after(t, pause));
+  alike('after an isolated primary was replaced', (t) => comparison.after(t, isolation));
+}
+
 /** Defines one test for each fault. Call it at the top level of a test file. */
 export function compareEngines(scenes: readonly Scene[]): void {
   const comparison = new Comparison(scenes);
-  const alike = (when: string, check: (t: TestContext) => Promise<void>) =>
-    test(`the engines answer alike ${when}`, { skip }, check);
   alike('on a demoted primary', (t) => comparison.after(t, transfer));
   alike('after a hang', (t) => comparison.after(t, hang));
   alike('after a restart', (t) => comparison.after(t, restart));

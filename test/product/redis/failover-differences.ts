@@ -19,21 +19,13 @@ const isCallOf = (pattern: RegExp, { call }: Scene) => pattern.test(call.join(' 
 
 /** The differences that we keep, by the first cell of their rows in the table of failovers. */
 export const keptDifferences: Readonly<Record<string, (difference: Difference) => boolean>> = {
-  // Redis then closes the connection, so only on Raft does the client's next command run.
-  '`UNBLOCKED` for a blocking command': ({ scene, part, raft, redis }) =>
-    redis['reply 1'] === '-UNBLOCKED' &&
-    (raft['reply 1'] === '-READONLY' || scene.blocked?.in[0] === 'xread') &&
-    (part.startsWith('reply') || part === 'earlier subscriber'),
   'An error for WAIT in a script': ({ scene, part, redis }) =>
     isCallOf(/^wait /, scene) &&
     /script|function/.test(scene.form) &&
     part.startsWith('reply') &&
     /-ERR/.test(redis[part] ?? ''),
-  '`NOSCRIPT` after a failover': ({ part, redis }) =>
-    part === 'surviving scripts' && redis[part] === '*1[":0"]',
-  // The scenes with this call may run at the same time, and then flush each other's scripts.
-  '`NOSCRIPT` after SCRIPT FLUSH on a former primary': ({ scene, part, raft }) =>
-    isCallOf(/^script flush/, scene) && (part.endsWith('scripts') || raft[part] === '-NOSCRIPT'),
+  '`NOSCRIPT` on a former primary after SCRIPT FLUSH on the new one': ({ part, raft }) =>
+    part === 'surviving scripts after a flush on the primary' && raft[part] === '*1[":0"]',
   'An ACL user is missing after a failover or a restart': ({ part }) => part === 'surviving users',
   '`READONLY` for ACL SETUSER and ACL DELUSER': ({ scene, part, raft }) =>
     isCallOf(/^acl (set|del)user/, scene) && raft[part] === '-READONLY',
@@ -107,7 +99,13 @@ export function differencesIn(
     raft[part] === plainRaft[part] &&
     (raft[part] !== plainRedis[part] || isRefusedInScript) &&
     (redis[part] === plainRedis[part] || hasError(raft[part]) || !hasError(redis[part]));
+  // Concurrent scenes with this call flush each other's scripts.
+  const isFlushedMeanwhile = (part: string) =>
+    otherMoments !== null &&
+    isCallOf(/^script flush/, scene) &&
+    [raft[part], redis[part]].includes('-NOSCRIPT');
   return Object.keys({ ...raft, ...redis })
+    .filter((part) => !isFlushedMeanwhile(part))
     .filter((part) => raft[part] !== redis[part] && !differsWithoutFault(part))
     .filter((part) => !otherMoments?.some((pair) => partsIn(pair)[0][part] === raft[part]))
     .map((part) => ({ scene, part, raft, redis }));

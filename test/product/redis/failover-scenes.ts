@@ -39,12 +39,29 @@ export const dataSetUp: readonly Words[] = [
   ['function', 'load', library],
 ];
 
+const userSetUp = wordsIn('acl setuser ann on nopass ~* &* +@all -flushdb');
+
 /** Restores what Redis does not replicate, so each server must get these commands. */
 export const serverSetUp: readonly Words[] = [
-  ...wordsIn(
-    'acl setuser ann on nopass ~* &* +@all -flushdb, acl setuser eve, acl deluser bob, script flush',
-  ),
+  ...userSetUp,
+  ...wordsIn('acl setuser eve, acl deluser bob, script flush'),
   ['script', 'load', cachedScript],
+];
+
+const scriptUses =
+  wordsIn(`script exists ${cachedSha} ${cachedSha.toUpperCase()}, evalsha ${cachedSha} 0
+  evalsha_ro ${cachedSha} 0, evalsha ${cachedSha} 1`);
+
+/** Uses the script that was loaded before the fault in each way that needs its SHA-1. None of these loads it. */
+export const scriptProbes: readonly Words[] = [...scriptUses, ['multi'], ...scriptUses, ['exec']];
+
+/** Does the same as a restricted user, and again after EVAL. Only a primary takes these commands. */
+export const userScriptProbes: readonly Words[] = [
+  ...userSetUp,
+  ['auth', 'ann', 'secret'],
+  ...scriptProbes,
+  ['eval', cachedScript, '0'],
+  ...scriptProbes,
 ];
 
 /**

@@ -6,7 +6,14 @@ import type { Cluster } from '../../../src/programs/library/index.ts';
 import type { Words } from '../../core/fuzz/fuzz-target.ts';
 import { until } from '../../helpers/leto.ts';
 import { Changes } from '../../node/transport/changes.ts';
-import { cachedSha, dataSetUp, type Scene, serverSetUp } from './failover-scenes.ts';
+import {
+  cachedSha,
+  dataSetUp,
+  type Scene,
+  scriptProbes,
+  serverSetUp,
+  userScriptProbes,
+} from './failover-scenes.ts';
 import { type ReplyTree, replyText, splitReplies } from './reply-text.ts';
 
 /** What the clients got in one scene. */
@@ -98,7 +105,7 @@ export class Stage {
     const later = await this.#bystanders();
     const hasStayed = (await earlier.operator.ask([['ping']])).length > 0;
     const all = [hasStayed ? earlier : await this.#bystanders(), later] as const;
-    const survivors = await inspect(later.operator);
+    const survivors = { ...(await inspect(later.operator)), ...(await this.#probeScripts(all)) };
     await this.#restore(all, []);
     const untouched = JSON.stringify(await observe(all));
     const outcomes: Outcome[] = [];
@@ -142,6 +149,8 @@ export class Stage {
   async #prepare(scenes: readonly Scene[]) {
     this.close();
     await this.cluster.reset();
+    // A Redis replica may still have the script from its own time as the primary.
+    for (const url of this.cluster.urls) await this.#connect(url).ask([['script', 'flush']]);
     const earlier = await this.#bystanders();
     await untilBlocked(earlier.operator, 0);
     await earlier.operator.ask([...dataSetUp, ...serverSetUp]);
@@ -159,6 +168,20 @@ export class Stage {
     return client;
   }
 
+  /** Finds out who still has the script that was loaded before the fault. */
+  async #probeScripts([earlier, later]: readonly [Bystanders, Bystanders]): Promise<Sights> {
+    const textOf = async (client: Client, probes: readonly Words[]) =>
+      (await client.ask(probes)).map(replyText).join(' ');
+    const sights = {
+      'scripts of an earlier client': await textOf(earlier.operator, scriptProbes),
+      'scripts of a later client': await textOf(later.operator, scriptProbes),
+      'scripts of a later user': await textOf(this.#connect(), userScriptProbes),
+    };
+    await later.operator.ask([['script', 'flush']]);
+    const afterFlush = await textOf(earlier.operator, [inspections.scripts]);
+    return { ...sights, 'scripts after a flush on the primary': afterFlush };
+  }
+
   async #restore(all: readonly [Bystanders, Bystanders], data: readonly Words[]): Promise<void> {
     await all[0].operator.ask(serverSetUp);
     await all[1].operator.ask([...serverSetUp, ...data]);
@@ -171,8 +194,8 @@ export class Stage {
     return { subscriber, operator };
   }
 
-  #connect(): Client {
-    const client = new Client(this.cluster.primaryUrl);
+  #connect(url = this.cluster.primaryUrl): Client {
+    const client = new Client(url);
     this.#clients.push(client);
     return client;
   }
