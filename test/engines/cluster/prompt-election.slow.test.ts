@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { type TestContext, test } from 'node:test';
 import type { ClusterOptions } from '../../../src/core/control/index.ts';
 import { LocalCluster } from '../../../src/engines/cluster/index.ts';
-import { endWithTest } from '../../helpers/resources.ts';
+import { endWithTest, temporaryFolder } from '../../helpers/resources.ts';
 
 /** No timer expires within the 30 s of a wait, so only a prompt election can end one. */
 const neverTimesOut = { electionTimeoutMs: [50_000, 60_000], failover: 'fast' } as const;
@@ -56,4 +56,10 @@ test('a restart expires no timer while time is stopped', async (t) => {
   await cluster.restart('all');
   await cluster.passTime(1);
   assert.ok(!wasForced(cluster));
+});
+
+test('a cluster that starts again from its data folder elects a leader at once', async (t) => {
+  const dataDir = temporaryFolder(t);
+  await (await start(t, { dataDir })).close();
+  assert.ok(wasForced(await start(t, { dataDir })));
 });
