@@ -33,7 +33,7 @@ import { type AffectedNodes, ClusterVerbs } from './cluster-verbs.ts';
 import type { Departures } from './departures.ts';
 import { intentsToEndFaults } from './end-faults.ts';
 import type { ClusterEngine } from './engine.ts';
-import { JoinedThreads } from './joined-threads.ts';
+import { JoinedThreads, ownThread } from './joined-threads.ts';
 import { Relay } from './primary/relay.ts';
 import { startSentinelEngine } from './sentinel/sentinel-engine.ts';
 import { startSupervisor } from './supervisor.ts';
@@ -115,11 +115,11 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
   /** Starts the relay if the cluster has none yet, because a test's clients and endpoints go through it. */
   async clientSettings(): Promise<ClientSettings> {
     this.board.checkOpen();
-    const { password, tls, follower, preset } = this.#plan;
+    const { password, tls, follower } = this.#plan;
     const access = { ...(password && { password }), ...(tls && { tls }) };
     this.#relay ??= new Relay(this.#threads);
     const { faultAddress, followingPort } = await this.#relay.open(this.board, this.#plan);
-    return { access, follower, faultAddress, followingPort, preset };
+    return { access, follower, faultAddress, followingPort };
   }
 
   get departures(): Departures | undefined {
@@ -219,7 +219,7 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
     if (this.view().faults.alignArmed) await this.#engine.carryOut({ type: 'disarm' });
     const speed = this.#plan.speed || clusterDefaults.speed;
     for (const intent of intentsToEndFaults(this.view(), speed)) await this.dispatch(intent);
-    await this.#relay?.healEndpoints();
+    await this.#relay?.endFaults();
     await this.#settle();
   }
 
@@ -252,12 +252,9 @@ export class LocalCluster extends ClusterVerbs implements HostedCluster, TestClu
     await this.#engine.clearNode?.(id, isLeader);
   }
 
-  /**
-   * Resolves with false if the caller must not reset the cluster, because another test file is using it. The thread that
-   * started a shared cluster is the global set-up, so it always may. For the others, see joined-threads.ts.
-   */
-  async takeTurn(): Promise<boolean> {
-    return true;
+  /** Resolves with false if another process or thread stays connected through `connectCluster` for `waitMsMax`. */
+  isAlone(waitMsMax: number): Promise<boolean> {
+    return this.joinedThreads.isAlone(ownThread, waitMsMax);
   }
 
   async #execute(plan: IntentPlan): Promise<ReturnType<Planner['complete']>> {

@@ -8,7 +8,6 @@ import type {
   FollowerMode,
   Intent,
   NodeId,
-  PresetName,
   Question,
   Telemetry,
 } from '../../core/control/index.ts';
@@ -29,7 +28,6 @@ export interface ClientSettings {
   readonly faultAddress: FaultAddress;
   /** The port of the relay through which `client()` connects. */
   readonly followingPort: number;
-  readonly preset: PresetName | null;
 }
 
 /** `LocalCluster` documents the members. */
@@ -46,7 +44,7 @@ export interface TestCluster {
   restoreDefaultUser(): Promise<boolean>;
   drainClients(): Promise<void>;
   clearNode(id: NodeId, isLeader: boolean): Promise<void>;
-  takeTurn(waitMsMax: number): Promise<boolean>;
+  isAlone(waitMsMax: number): Promise<boolean>;
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>>;
   waitForReady(timeoutMs?: number): Promise<void>;
   waitUntil(

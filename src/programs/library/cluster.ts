@@ -360,19 +360,22 @@ export class Cluster extends ClusterVerbs {
   /**
    * Prepares the cluster for the next test: ends all faults, restarts the dead nodes, deletes all keys, and waits until
    * the cluster is ready. Before it deletes the keys, it lets the nodes run the commands that a fault has held up, and
-   * closes the connections that `keepConnections` has left on a former leader.
+   * closes the connections that `keepConnections` has left on a former leader. It times out if a client never stops
+   * sending a backlog.
    *
-   * It also ends a CLIENT PAUSE, and restores all permissions of the default user. The members,
-   * scripts, functions, sessions, other users and settings from CONFIG SET stay. Each Raft node takes a snapshot, so that
-   * a later restart does not replay earlier tests; `log()` still lists their recent entries. It warns if another
-   * process is connected through `connectCluster`.
+   * It also clears sessions, cached scripts, command statistics, SLOWLOG, LATENCY and ACL LOG, undoes CONFIG SET on
+   * every node, ends a CLIENT PAUSE, and restores all permissions of the default user. The members, functions and other
+   * users stay. Each Raft node takes a snapshot, so that a later restart does not replay earlier tests; `log()` still
+   * lists their recent entries.
    *
    * A password that was added to the default user stays. If ACL rules have removed the configured password, or set one
    * on a cluster without any, the user gets the configured login back. A user that is `off` is turned on.
    *
    * On the engine `sentinel`, it restarts a Redis server that it can no longer use, and that server forgets whatever
    * Redis does not save.
-   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
+   * @throws {LetoError} LETO_BAD_OPTION for a cluster with a data folder that `startCluster` did not start,
+   * LETO_FAULT_MISSED when a `loseNextReply()` has missed, or when another process or thread is connected through
+   * `connectCluster`, LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example t.after(() => cluster.reset());
    */
   async reset(options: WaitOptions | number = {}): Promise<void> {

@@ -135,10 +135,10 @@ export class LostReplies {
    */
   async endBefore(why: 'reset' | 'closed', work: () => Promise<void>): Promise<void> {
     const faults = [...this.#faults];
+    if (faults.length === 0) return work();
     // A cluster that is gone has no faults.
     const disarmed = this.#callRelay('disarm', why).catch(() => {});
-    if (faults.length > 0)
-      await keepAliveDuring(() => Promise.all([disarmed, ...faults.map(({ judged }) => judged)]));
+    await keepAliveDuring(() => Promise.all([disarmed, ...faults.map(({ judged }) => judged)]));
     const [miss] = faults.flatMap((fault) => (this.#faults.has(fault) && fault.unseenMiss()) || []);
     for (const fault of faults) fault.forget();
     await work();

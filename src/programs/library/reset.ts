@@ -15,8 +15,8 @@ import { ConnectionClosed } from '../../node/client/index.ts';
 import { type Ask, answerMsMax, withConnection } from './node-connection.ts';
 
 const retryMs = 20;
-/** How long an earlier test file has to disconnect, before it counts as one that has ended without `close()`. */
-const turnMsMax = 2000;
+/** How long an earlier test file has to disconnect. */
+const leaveMsMax = 2000;
 /** After this long, a node may have stopped reading a client's backlog, which it cannot tell from a client that never stops. */
 const wholeDrainMsMax = 5000;
 
@@ -54,8 +54,8 @@ function durableError({ board, dataDir }: TestCluster): LetoError {
 function overlapError({ board }: TestCluster): LetoError {
   return new LetoError(
     'LETO_FAULT_MISSED',
-    `reset() would end the faults and delete the keys of another test file, which is using the cluster ${board.view.cluster} ` +
-      'at the same time; run the test files one after another (fileParallelism: false in Vitest, maxWorkers: 1 in Jest), ' +
+    `reset() would end the faults and delete the keys of the cluster ${board.view.cluster}, to which another process or thread ` +
+      'is connected; close each result of connectCluster(), and run the test files one after another (fileParallelism: false in Vitest, maxWorkers: 1 in Jest), ' +
       'or give each worker its own cluster',
   );
 }
@@ -78,8 +78,8 @@ class Reset {
   }
 
   async run(): Promise<void> {
-    const hasTurn = await this.#step((ms) => this.#cluster.takeTurn(Math.min(turnMsMax, ms / 2)));
-    if (!hasTurn) throw overlapError(this.#cluster);
+    const isAlone = await this.#step((ms) => this.#cluster.isAlone(Math.min(leaveMsMax, ms / 2)));
+    if (!isAlone) throw overlapError(this.#cluster);
     // The faults of the last test may still cost a leader its term, or crash a node whose write was failing.
     while (!(await this.#attempt())) await delay(retryMs);
   }

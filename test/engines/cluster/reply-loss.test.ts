@@ -28,7 +28,7 @@ function tapped() {
     tap.received(Buffer.from(encodeReply(replyOf(value), 2))).join('');
   const outcome = async (fault: Promise<FaultEnd>) => {
     tap.reportHit?.();
-    loss.close();
+    loss.disarm(null, 'closed');
     const { hit, didNothing } = await fault;
     return Array.isArray(hit) ? `${hit.join(' ')}${didNothing ? ', in vain' : ''}` : null;
   };
@@ -138,13 +138,13 @@ test("a subscriber's confirmations and messages are not taken for the replies to
   assert.equal(loss.isArmed, false);
 });
 
-test('the oldest fault is used first, an owner closes only its own, and a reset ends all', async () => {
+test('the oldest fault is used first, an owner disarms only its own, and a reset ends all', async () => {
   const { loss, tap, send, reply } = tapped();
   const faults = ['a', 'a', 'b'].map((owner) => loss.arm(any, owner));
   send('incr a');
   reply(1);
   tap.reportHit?.();
-  loss.close('a');
+  loss.disarm('a', 'closed');
   loss.disarmAll();
   assert.deepEqual(await Promise.all(faults), [
     { hit: ['incr', 'a'], didNothing: false, port: 7 },

@@ -97,7 +97,6 @@ describe('the example projects, installed with the packed package', { skip: offl
     const line = 'npm test -- applied-twice demoted-primary error-as-answer gives-up';
     const outputs = await Promise.all([run(cwd, line), run(cwd, line)]);
     assert.match(String(outputs), /another cluster has that name/);
-    assert.doesNotMatch(String(outputs), /LetoWarning: (reset|loseNextReply)/);
   });
 
   for (const [runner, command] of Object.entries(runners)) {
@@ -114,17 +113,15 @@ describe('the example projects, installed with the packed package', { skip: offl
       assert.match(await run(cwd, `${command} meeting`), /Tests:? +2 passed/);
     });
 
-    test(`reset() warns in the output of ${runner} when parallel files share a cluster`, async (t) => {
+    test(`reset() fails a test in ${runner} when parallel files share a cluster`, async (t) => {
       const cwd = await projectOf(t, runner === 'jest' ? 'jest-shared' : 'failover-bugs');
       await install(cwd);
       const body = `const cluster = await require('leto-cluster').connectCluster({ name: 'shared' });
         await meet(1);
-        await cluster.reset();
-        await meet(2);
+        await cluster.reset().finally(() => meet(2));
         await cluster.close();`;
       addFilesThatMeet(cwd, body);
-      const output = await run(cwd, `${command} meeting --maxWorkers=2`);
-      assert.match(output, /LetoWarning: reset\(\) .* another process or thread is connected/);
+      await assert.rejects(run(cwd, `${command} meeting --maxWorkers=2`), /reset\(\) .* another process or thread is connected/);
     });
   }
 

@@ -149,8 +149,6 @@ export class Stage {
   async #prepare(scenes: readonly Scene[]) {
     this.close();
     await this.cluster.reset();
-    // A Redis replica may still have the script from its own time as the primary.
-    for (const url of this.cluster.urls) await this.#connect(url).ask([['script', 'flush']]);
     const earlier = await this.#bystanders();
     await untilBlocked(earlier.operator, 0);
     await earlier.operator.ask([...dataSetUp, ...serverSetUp]);

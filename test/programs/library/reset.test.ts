@@ -120,7 +120,7 @@ test('a reset fails, and deletes no key, if a client never stops sending', async
 test('a reset changes nothing in a durable cluster that no test started, or one that another file uses', async (t) => {
   const durable = await twoNodes(t, undefined, { isTemporary: false, dataDir: '/data' });
   const shared = await twoNodes(t);
-  t.mock.method(shared.cluster, 'takeTurn', async () => false);
+  t.mock.method(shared.cluster, 'isAlone', async () => false);
   for (const [{ reset, cluster, leader }, code, message] of [
     [durable, 'LETO_BAD_OPTION', /keeps its data in \/data; start a cluster for the tests/],
     [shared, 'LETO_FAULT_MISSED', /run the test files one after another/],

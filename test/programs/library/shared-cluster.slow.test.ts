@@ -177,23 +177,18 @@ async function startFile(t: TestContext) {
   return call;
 }
 
-test('reset() accepts a global set-up, an idle connection, and earlier files, even one that forgot close()', async (t) => {
+test('reset() fails, and changes nothing, for as long as another file is connected', async (t) => {
   const owner = await start(t, { nodes: 1 });
-  await owner.reset();
-  const [, closing, forgetful] = await Promise.all([startFile(t), startFile(t), startFile(t)]);
-  const ends = [await closing('reset'), await closing('close'), await forgetful('reset')];
-  assert.deepEqual(ends, ['done', 'done', 'done']);
-  for (const cluster of [await connect(t), await connect(t), owner]) await cluster.reset();
-});
-
-test('reset() fails, and deletes nothing, if another file uses the cluster at the same time', async (t) => {
-  await start(t, { nodes: 1 });
-  const [cluster, other] = await Promise.all([connect(t), startFile(t)]);
-  assert.equal(await other('reset'), 'done');
-  await cluster.reset();
+  const [cluster] = await Promise.all([connect(t), connect(t)]);
+  for (const each of [owner, cluster]) await each.reset();
   await cluster.client().set('a', 'b');
+  const other = await startFile(t);
+  const lost = cluster.loseNextReply({ command: 'get' });
   assert.equal(await other('reset'), 'LETO_FAULT_MISSED');
-  assert.equal(await cluster.client().get('a'), 'b');
+  await assert.rejects(owner.reset(), /another process or thread is connected; .* one after another/);
+  assert.deepEqual(await Promise.all([cluster.client().get('a'), lost]), ['b', ['get', 'a']]);
+  await other('close');
+  await cluster.reset();
 });
 
 test('reset() refuses a cluster with a data folder, unless a test has started it', async (t) => {

@@ -10,8 +10,7 @@ export type RelayOrder =
   | { readonly type: 'open'; readonly port: number | null; readonly settings: RelaySettings }
   /** Answered once the port accepts or refuses connections, as the states of these nodes demand. */
   | { readonly type: 'nodes'; readonly nodes: readonly NodeView[] }
-  /** Ends the faults of all endpoints. */
-  | { readonly type: 'heal' }
+  | { readonly type: 'endFaults' }
   /** See `RelayServer.drain`. */
   | { readonly type: 'drain' };
 

@@ -98,7 +98,8 @@ export class RelayServer {
     return address.close();
   }
 
-  async heal(): Promise<void> {
+  async endFaults(): Promise<void> {
+    this.loss.disarmAll();
     await Promise.all([...this.#addresses].map((address) => address.heal()));
   }
 

@@ -20,10 +20,8 @@ export class RelaySession {
     return this.#server.loss.arm(aim, this);
   }
 
-  /** A reset disarms the faults of all sessions. */
   disarm(why: 'reset' | 'closed'): void {
-    if (why === 'reset') this.#server.loss.disarmAll();
-    else this.#server.loss.close(this);
+    this.#server.loss.disarm(this, why);
   }
 
   async openEndpoint(isWatched: boolean): Promise<number> {

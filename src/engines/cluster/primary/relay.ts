@@ -94,8 +94,9 @@ export class Relay {
     await this.#order({ type: 'drain' });
   }
 
-  async healEndpoints(): Promise<void> {
-    await this.#order({ type: 'heal' });
+  /** Ends the faults of all endpoints, and disarms those of `loseNextReply`. */
+  async endFaults(): Promise<void> {
+    await this.#order({ type: 'endFaults' });
   }
 
   async close(): Promise<void> {

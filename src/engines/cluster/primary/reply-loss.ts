@@ -85,9 +85,9 @@ export class ReplyLoss {
     this.#faults.clear();
   }
 
-  close(owner: unknown = null): void {
+  disarm(owner: unknown, why: 'reset' | 'closed'): void {
     for (const fault of this.#faults)
-      if (fault.owner === owner && this.#faults.delete(fault)) fault.end({ hit: 'closed' });
+      if (fault.owner === owner && this.#faults.delete(fault)) fault.end({ hit: why });
   }
 
   /** Returns the function to call with each command of one connection. Its result is null for a reply that passes. */

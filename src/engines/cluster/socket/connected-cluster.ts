@@ -119,8 +119,8 @@ export class ConnectedCluster implements TestCluster {
     await this.#client.call(methods().clearNode, { id, isLeader });
   }
 
-  takeTurn(waitMsMax: number): Promise<boolean> {
-    return this.#client.call(methods().takeTurn, { waitMsMax });
+  isAlone(waitMsMax: number): Promise<boolean> {
+    return this.#client.call(methods().isAlone, { waitMsMax });
   }
 
   ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {

@@ -69,7 +69,7 @@ function defineLibraryMethods() {
     /** Returns the cluster's state. Later changes are sent as `changed` notifications, once `follow` was called. */
     join: new RequestType<Joiner, JoinedCluster, ErrorData>('join'),
     /** Asks whether the caller's thread may reset the cluster. */
-    takeTurn: new RequestType<{ readonly waitMsMax: number }, boolean, ErrorData>('takeTurn'),
+    isAlone: new RequestType<{ readonly waitMsMax: number }, boolean, ErrorData>('isAlone'),
     follow: new RequestType<FeedSubscription, void, ErrorData>('follow'),
     /** Sends the changes that are still waiting. */
     refresh: new RequestType<null, void, ErrorData>('refresh'),

@@ -41,8 +41,8 @@ export function answerLibraryRequests(
     const facts = { dataDir, isTemporary, isStartedByTest, clientSettings };
     return { view: cluster.view(), nowMs: cluster.nowMs(), ...facts };
   });
-  answer(methods().takeTurn, (cluster, { waitMsMax }) =>
-    cluster.joinedThreads.takeTurn(thread, waitMsMax),
+  answer(methods().isAlone, (cluster, { waitMsMax }) =>
+    cluster.joinedThreads.isAlone(thread, waitMsMax),
   );
   answer(methods().follow, (cluster, subscription) => feed.follow(cluster, subscription));
   answer(methods().refresh, (cluster) => cluster.board.refreshRows());
@@ -53,7 +53,6 @@ export function answerLibraryRequests(
   answer(methods().clearNode, (cluster, { id, isLeader }) => cluster.clearNode(id, isLeader));
   answer(methods().undoFault, (_, fault) => undos.get(fault)?.());
   answer(methods().dispatchFault, async (cluster, intent) => {
-    cluster.joinedThreads.acted(thread);
     const { nodes, undo } = await cluster.dispatchFault(intent);
     if (!undo) return { nodes, fault: null };
     faultCount += 1;

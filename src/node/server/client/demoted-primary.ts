@@ -42,7 +42,7 @@ import { unwrapped } from './script-calls.ts';
 export const electionGraceMs = 1000;
 const retryMs = 5;
 
-const demotedReply = errorReply(
+export const demotedReply = errorReply(
   'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
 );
 

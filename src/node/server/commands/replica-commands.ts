@@ -11,6 +11,7 @@ import type { Connection } from '../client/connection.ts';
 import { PendingReply } from '../client/pending-command.ts';
 import { knownLeader } from '../forward/known-leader.ts';
 import { notLeaderReply } from '../forward/redirection.ts';
+import { demotedReply } from '../client/demoted-primary.ts';
 import type { NodeContext } from '../node-context.ts';
 import { runFailover } from './failover-commands.ts';
 import { parseInteger, parseTimeout } from './integers.ts';
@@ -23,9 +24,6 @@ const onFollower = errorReply(
 const aofOnFollower = errorReply(
   'ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and ' +
     'are not propagated.',
-);
-const leadershipLostReply = errorReply(
-  'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
 );
 
 /** Followers acknowledge only fsynced entries, so WAITAOF is WAIT plus an optional check of the leader's disk. */
@@ -67,7 +65,7 @@ function runWait(
   const onLost = () =>
     followerMode === 'proxy'
       ? askLeader()
-      : pending.settle(refuseWait(connection, node, leadershipLostReply));
+      : pending.settle(refuseWait(connection, node, demotedReply));
   if (leadership) node.replicaWaits.add(connection, { ...goal, pending, timeoutMs, onLost });
   else askLeader();
   return null;
