@@ -6,7 +6,7 @@ import { Redis } from 'ioredis';
 import { startCluster } from 'leto-cluster';
 
 test('a Redis Sentinel client follows the leader', async (t) => {
-  const cluster = await startCluster({ follower: 'readonly' });
+  const cluster = await startCluster();
   t.after(() => cluster.close());
   const client = new Redis({ name: 'mymaster', sentinels: cluster.sentinels });
   t.after(() => client.disconnect());

@@ -1,18 +1,24 @@
+const { Redis } = require('ioredis');
 const { startCluster } = require('leto-cluster');
 
 let cluster;
+let app;
 beforeAll(async () => {
   cluster = await startCluster();
+  // The application's own client, configured as in production.
+  app = new Redis(cluster.primaryUrl).on('error', () => {});
 });
-afterAll(() => cluster.close());
+afterAll(() => {
+  app.disconnect();
+  return cluster.close();
+});
 
 test('a write survives the death of the leader', async () => {
-  const client = cluster.client();
-  await client.set('greeting', 'hello');
+  await app.set('greeting', 'hello');
 
   const old = await cluster.leader();
   await old.kill();
   await cluster.waitForLeader({ not: old });
 
-  expect(await client.get('greeting')).toBe('hello');
+  expect(await app.get('greeting')).toBe('hello');
 });

@@ -1,17 +1,22 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
+import { Redis } from 'ioredis';
 import { startCluster } from 'leto-cluster';
 
 const cluster = await startCluster();
-after(() => cluster.close());
+// The application's own client, configured as in production.
+const app = new Redis(cluster.primaryUrl).on('error', () => {});
+after(() => {
+  app.disconnect();
+  return cluster.close();
+});
 
 test('a write survives the death of the leader', async () => {
-  const client = cluster.client();
-  await client.set('greeting', 'hello');
+  await app.set('greeting', 'hello');
 
   const old = await cluster.leader();
   await old.kill();
   await cluster.waitForLeader({ not: old });
 
-  assert.equal(await client.get('greeting'), 'hello');
+  assert.equal(await app.get('greeting'), 'hello');
 });

@@ -1,16 +1,21 @@
+import { Redis } from 'ioredis';
 import { startCluster } from 'leto-cluster';
 import { afterAll, expect, test } from 'vitest';
 
 const cluster = await startCluster();
-afterAll(() => cluster.close());
+// The application's own client, configured as in production.
+const app = new Redis(cluster.primaryUrl).on('error', () => {});
+afterAll(() => {
+  app.disconnect();
+  return cluster.close();
+});
 
 test('a write survives the death of the leader', async () => {
-  const client = cluster.client();
-  await client.set('greeting', 'hello');
+  await app.set('greeting', 'hello');
 
   const old = await cluster.leader();
   await old.kill();
   await cluster.waitForLeader({ not: old });
 
-  expect(await client.get('greeting')).toBe('hello');
+  expect(await app.get('greeting')).toBe('hello');
 });

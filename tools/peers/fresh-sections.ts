@@ -97,7 +97,7 @@ export async function failoverSection(settings: PeerSettings): Promise<string> {
   const fast = jobsOfBuilds(settings, { ...work, system: 'fast' });
   const figure = await runJobs([...fast, ...jobs], settings);
   return comparison('Longest gap between writes, ms', namesOf(jobs), [
-    ['Default', figure('gapMs', jobs)],
+    ["`failover: 'timeout'`", figure('gapMs', jobs)],
     ["`failover: 'fast'`", figure('gapMs', [...fast, ...peers])],
   ]);
 }

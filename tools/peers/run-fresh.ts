@@ -31,8 +31,17 @@ function importLibrary(): Promise<typeof Library> {
 }
 
 function optionsOf({ system, nodes, transport, flush = false }: FreshJob): Library.StartOptions {
-  if (system === 'sentinel') return { engine: 'sentinel' };
-  return { nodes, transport, flush, failover: system === 'fast' ? 'fast' : 'timeout' };
+  // The timeouts of `up`, which are comparable to etcd's, and a Sentinel that disconnects clients as usual.
+  const shared = { electionTimeoutMs: [300, 600], keepConnections: false } as const;
+  if (system === 'sentinel') return { ...shared, engine: 'sentinel' };
+  return {
+    ...shared,
+    nodes,
+    transport,
+    flush,
+    follower: 'error',
+    failover: system === 'fast' ? 'fast' : 'timeout',
+  };
 }
 
 async function startStore(): Promise<ReplicatedStore> {

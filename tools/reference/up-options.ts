@@ -44,6 +44,9 @@ export function upOptionsPage(): string {
 differences:
 
 - \`port\` is 0 by default, so that tests get free ports.
+- \`preset\` is \`managed-redis\` by default. That stands for \`primaryPort: 0\`, \`keepConnections: true\`,
+  \`follower: 'readonly'\`, \`electionTimeoutMs: [1000, 2000]\` and \`failover: 'fast'\`, each of which you can override.
+  With \`reads: 'lease'\`, the preset leaves \`failover\` at \`timeout\`, because fast failover turns leases off.
 - \`electionTimeoutMs\` is a pair such as \`[300, 600]\`, and \`maxMemoryBytes\` is a number. On the command line, sizes and
   times can have [units](verbs.md#sizes-and-times).
 - \`password\` is the password itself, and \`tls\` holds PEM texts instead of file names.

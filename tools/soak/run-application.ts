@@ -8,6 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { startCluster } from '../../src/programs/library/index.ts';
 import { Cleanups, endWithTest } from '../../test/helpers/resources.ts';
+import { quickElections } from '../../test/helpers/timing.ts';
 import { Shop } from '../../test/product/libraries/application.ts';
 
 const { values } = parseArgs({
@@ -19,7 +20,7 @@ const { values } = parseArgs({
 const downMs = 1000;
 
 const cleanups = new Cleanups();
-const cluster = await endWithTest(cleanups, startCluster({ follower: 'proxy' }));
+const cluster = await endWithTest(cleanups, startCluster({ ...quickElections, follower: 'proxy' }));
 const { nodes } = await cluster.add({ learner: true });
 const gateway = cluster.node(nodes[0] as string);
 await cluster.waitForReady();

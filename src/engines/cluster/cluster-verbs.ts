@@ -3,8 +3,15 @@
  * (the action as plain data), which the subclass executes in `carryOut`.
  */
 
+// biome-ignore-all lint/complexity/noArguments: a rest parameter for what is refused would show in the public types.
+
 import { badOption } from '../../core/base/index.ts';
-import { checkOptionNames, type DiskFault, type Intent } from '../../core/control/index.ts';
+import {
+  checkArgumentCount,
+  checkOptionNames,
+  type DiskFault,
+  type Intent,
+} from '../../core/control/index.ts';
 
 /** The ids of the nodes that a call affected, such as the node that was `leader`. */
 export interface AffectedNodes {
@@ -26,7 +33,8 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is already dead
    * @example const { nodes: [old] } = await cluster.kill('leader');
    */
-  kill(target: string): Promise<AffectedNodes> {
+  async kill(target: string): Promise<AffectedNodes> {
+    checkArgumentCount('kill', arguments, 1);
     return this.carryOut({ type: 'kill', target });
   }
 
@@ -36,7 +44,8 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is already dead
    * @example await cluster.stop('n2');
    */
-  stop(target: string): Promise<AffectedNodes> {
+  async stop(target: string): Promise<AffectedNodes> {
+    checkArgumentCount('stop', arguments, 1);
     return this.carryOut({ type: 'stop', target });
   }
 
@@ -46,7 +55,8 @@ export abstract class ClusterVerbs {
    * keeps it from starting
    * @example await cluster.restart('all');
    */
-  restart(target: string): Promise<AffectedNodes> {
+  async restart(target: string): Promise<AffectedNodes> {
+    checkArgumentCount('restart', arguments, 1);
     return this.carryOut({ type: 'restart', target });
   }
 
@@ -56,7 +66,8 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is already dead or paused
    * @example await cluster.pause('leader');
    */
-  pause(target: string): Promise<AffectedNodes> {
+  async pause(target: string): Promise<AffectedNodes> {
+    checkArgumentCount('pause', arguments, 1);
     return this.carryOut({ type: 'pause', target });
   }
 
@@ -65,7 +76,8 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is not paused
    * @example await cluster.resume('all');
    */
-  resume(target: string): Promise<AffectedNodes> {
+  async resume(target: string): Promise<AffectedNodes> {
+    checkArgumentCount('resume', arguments, 1);
     return this.carryOut({ type: 'resume', target });
   }
 
@@ -79,6 +91,7 @@ export abstract class ClusterVerbs {
     to: string,
     options: { readonly oneWay?: boolean } = {},
   ): Promise<AffectedNodes> {
+    checkArgumentCount('cut', arguments, 3);
     checkOptionNames(options, ['oneWay']);
     const { oneWay = false } = options;
     return this.carryOut({ type: 'cut', from, to, oneWay });
@@ -90,7 +103,11 @@ export abstract class ClusterVerbs {
    * one group
    * @example await cluster.partition(['n1', 'n2'], ['n3', 'n4', 'n5']);
    */
-  partition(...groups: readonly (readonly string[])[]): Promise<AffectedNodes> {
+  async partition(...groups: readonly (readonly string[])[]): Promise<AffectedNodes> {
+    if (!groups.every(Array.isArray))
+      throw badOption(
+        "partition() takes only lists of nodes, as in partition(['n1'], ['n2', 'n3'])",
+      );
     return this.carryOut({ type: 'partition', groups });
   }
 
@@ -99,7 +116,8 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE
    * @example const { nodes: [lonely] } = await cluster.isolate('leader');
    */
-  isolate(target: string): Promise<AffectedNodes> {
+  async isolate(target: string): Promise<AffectedNodes> {
+    checkArgumentCount('isolate', arguments, 1);
     return this.carryOut({ type: 'isolate', target });
   }
 
@@ -116,9 +134,11 @@ export abstract class ClusterVerbs {
    */
   heal(from: string, to: string): Promise<AffectedNodes>;
   async heal(from?: string, to?: string): Promise<AffectedNodes> {
-    if (from === undefined) return this.carryOut({ type: 'heal' });
-    if (to !== undefined) return this.carryOut({ type: 'heal', between: [from, to] });
-    throw badOption(`a link has two ends; name the node at the other end of ${from} too`);
+    checkArgumentCount('heal', arguments, 2);
+    if (from === undefined && to === undefined) return this.carryOut({ type: 'heal' });
+    if (from !== undefined && to !== undefined)
+      return this.carryOut({ type: 'heal', between: [from, to] });
+    throw badOption('a link has two ends; name both nodes, or none to heal all links');
   }
 
   /**
@@ -137,6 +157,7 @@ export abstract class ClusterVerbs {
       readonly oneWay?: boolean;
     } = {},
   ): Promise<AffectedNodes> {
+    checkArgumentCount('link', arguments, 3);
     checkOptionNames(options, ['drop', 'delayMs', 'jitterMs', 'oneWay']);
     const { drop = 0, delayMs = 0, jitterMs = 0, oneWay = false } = options;
     return this.carryOut({ type: 'link', from, to, oneWay, drop, delayMs, jitterMs });
@@ -151,6 +172,7 @@ export abstract class ClusterVerbs {
   async add(
     options: { readonly learner?: boolean; readonly force?: boolean } = {},
   ): Promise<AffectedNodes> {
+    checkArgumentCount('add', arguments, 1);
     checkOptionNames(options, ['learner', 'force']);
     const { learner = false } = options;
     return this.carryOut({ ...options, type: 'add', learner });
@@ -165,6 +187,7 @@ export abstract class ClusterVerbs {
     target: string,
     options: { readonly force?: boolean } = {},
   ): Promise<AffectedNodes> {
+    checkArgumentCount('promote', arguments, 2);
     checkOptionNames(options, ['force']);
     return this.carryOut({ ...options, type: 'promote', target });
   }
@@ -177,6 +200,7 @@ export abstract class ClusterVerbs {
    * @example await cluster.remove('n3');
    */
   async remove(target: string, options: { readonly force?: boolean } = {}): Promise<AffectedNodes> {
+    checkArgumentCount('remove', arguments, 2);
     checkOptionNames(options, ['force']);
     return this.carryOut({ ...options, type: 'remove', target });
   }
@@ -188,8 +212,10 @@ export abstract class ClusterVerbs {
    * LETO_TIMED_OUT
    * @example const { nodes: [next] } = await cluster.transfer();
    */
-  transfer(target: string | { readonly id: string } = 'any'): Promise<AffectedNodes> {
-    const id = target instanceof Object ? target.id : target;
+  async transfer(target: string | { readonly id: string } = 'any'): Promise<AffectedNodes> {
+    checkArgumentCount('transfer', arguments, 1);
+    const id = typeof target === 'string' ? target : target?.id;
+    if (typeof id !== 'string') throw badOption('transfer() takes only one node or its id');
     return this.carryOut({ type: 'transfer', target: id });
   }
 
@@ -198,7 +224,8 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_NODE_STATE when it is dead or paused, LETO_TIMED_OUT
    * @example await cluster.snapshot('all');
    */
-  snapshot(target: string): Promise<AffectedNodes> {
+  async snapshot(target: string): Promise<AffectedNodes> {
+    checkArgumentCount('snapshot', arguments, 1);
     return this.carryOut({ type: 'snapshot', target });
   }
 
@@ -207,7 +234,9 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_NO_SUCH_NODE, LETO_BAD_OPTION when the delay is out of range
    * @example await cluster.disk('n1', { type: 'slow', delayMs: 100 });
    */
-  disk(target: string, fault: DiskFault): Promise<AffectedNodes> {
+  async disk(target: string, fault: DiskFault): Promise<AffectedNodes> {
+    checkArgumentCount('disk', arguments, 2);
+    checkOptionNames(fault, fault?.type === 'slow' ? ['type', 'delayMs'] : ['type']);
     return this.carryOut({ type: 'disk', target, fault });
   }
 
@@ -217,7 +246,8 @@ export abstract class ClusterVerbs {
    * @throws {LetoError} LETO_BAD_OPTION when the factor is out of range
    * @example await cluster.speed(0.1);
    */
-  speed(factor: number): Promise<AffectedNodes> {
+  async speed(factor: number): Promise<AffectedNodes> {
+    checkArgumentCount('speed', arguments, 1);
     return this.carryOut({ type: 'speed', factor });
   }
 
@@ -228,7 +258,8 @@ export abstract class ClusterVerbs {
    * @example await cluster.speed(0);
    * await cluster.step(10);
    */
-  step(count = 1): Promise<AffectedNodes> {
+  async step(count = 1): Promise<AffectedNodes> {
+    checkArgumentCount('step', arguments, 1);
     return this.carryOut({ type: 'step', count });
   }
 
@@ -239,7 +270,8 @@ export abstract class ClusterVerbs {
    * @example await cluster.align();
    * await cluster.kill('leader');
    */
-  align(): Promise<AffectedNodes> {
+  async align(): Promise<AffectedNodes> {
+    checkArgumentCount('align', arguments, 0);
     return this.carryOut({ type: 'align' });
   }
 }

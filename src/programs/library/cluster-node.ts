@@ -1,7 +1,10 @@
 /** One node of a cluster, for users of the library. It holds no state: it asks the cluster each time. */
 
+// biome-ignore-all lint/complexity/noArguments: a rest parameter for what is refused would show in the public types.
+
 import {
   type AnswerTo,
+  checkArgumentCount,
   checkOptionNames,
   type EntryHistory,
   type Intent,
@@ -56,6 +59,7 @@ export class ClusterNode {
    * @example const { role, term } = node.status();
    */
   status(): NodeStatus {
+    checkArgumentCount('status', arguments, 0);
     return this.#owner.statusOf(this.id);
   }
 
@@ -66,6 +70,7 @@ export class ClusterNode {
    * @example const [last] = (await node.log()).slice(-1);
    */
   async log(range: LogRange = {}): Promise<readonly LogEntryView[]> {
+    checkArgumentCount('log', arguments, 1);
     checkOptionNames(range, ['from', 'to']);
     const { from = null, to = null } = range;
     return (await this.#owner.ask({ type: 'log', node: this.id, from, to })).entries;
@@ -77,7 +82,8 @@ export class ClusterNode {
    * removed
    * @example const { entries, note } = await node.why(4);
    */
-  why(index: number): Promise<EntryHistory> {
+  async why(index: number): Promise<EntryHistory> {
+    checkArgumentCount('why', arguments, 1);
     return this.#owner.ask({ type: 'why', node: this.id, index });
   }
 
@@ -86,7 +92,8 @@ export class ClusterNode {
    * @throws {LetoError} LETO_NODE_STATE when it is already dead
    * @example await node.kill();
    */
-  kill(): Promise<AffectedNodes> {
+  async kill(): Promise<AffectedNodes> {
+    checkArgumentCount('kill', arguments, 0);
     return this.#owner.verbs.kill(this.id);
   }
 
@@ -96,7 +103,8 @@ export class ClusterNode {
    * @example await node.kill();
    * await node.restart();
    */
-  restart(): Promise<AffectedNodes> {
+  async restart(): Promise<AffectedNodes> {
+    checkArgumentCount('restart', arguments, 0);
     return this.#owner.verbs.restart(this.id);
   }
 
@@ -105,7 +113,8 @@ export class ClusterNode {
    * @throws {LetoError} LETO_NODE_STATE when it is already dead
    * @example await node.stop();
    */
-  stop(): Promise<AffectedNodes> {
+  async stop(): Promise<AffectedNodes> {
+    checkArgumentCount('stop', arguments, 0);
     return this.#owner.verbs.stop(this.id);
   }
 
@@ -114,7 +123,8 @@ export class ClusterNode {
    * @throws {LetoError} LETO_NODE_STATE when it is already dead or paused
    * @example await node.pause();
    */
-  pause(): Promise<AffectedNodes> {
+  async pause(): Promise<AffectedNodes> {
+    checkArgumentCount('pause', arguments, 0);
     return this.#owner.verbs.pause(this.id);
   }
 
@@ -123,7 +133,8 @@ export class ClusterNode {
    * @throws {LetoError} LETO_NODE_STATE when it is not paused
    * @example await node.resume();
    */
-  resume(): Promise<AffectedNodes> {
+  async resume(): Promise<AffectedNodes> {
+    checkArgumentCount('resume', arguments, 0);
     return this.#owner.verbs.resume(this.id);
   }
 }

@@ -1,13 +1,20 @@
 /** Connects a user of the library to a cluster that runs elsewhere. */
 
+// biome-ignore-all lint/complexity/noArguments: a rest parameter for what is refused would show in the public types.
+
 import { LetoError } from '../../core/base/index.ts';
-import { checkName, checkOptionNames, defaultClusterName } from '../../core/control/index.ts';
+import {
+  checkArgumentCount,
+  checkName,
+  checkOptionNames,
+  defaultClusterName,
+  isOptionsObject,
+} from '../../core/control/index.ts';
 import { ConnectedCluster, connectToRelay } from '../../engines/cluster/index.ts';
 import { Cluster } from './cluster.ts';
 import { toLibraryError } from './library-words.ts';
 import { keepAliveDuring } from './open-clusters.ts';
 import { checkOptions } from './options.ts';
-import { checkUnambiguous } from './shared-clusters.ts';
 
 export interface ConnectOptions {
   /** The `name` that was given to `startCluster`, or the `--name` of `leto-cluster up`. The default is `default`. */
@@ -27,11 +34,11 @@ export interface ConnectOptions {
  * @example await using cluster = await connectCluster({ name: 'shared' });
  */
 export async function connectCluster(options: ConnectOptions = {}): Promise<Cluster> {
-  if (typeof options === 'object') checkOptionNames(options ?? {}, ['name']);
+  checkArgumentCount('connectCluster', arguments, 1);
+  if (isOptionsObject(options)) checkOptionNames(options, ['name']);
   const { name = defaultClusterName } = checkOptions(options);
   try {
     checkName(name);
-    checkUnambiguous(name);
     return await keepAliveDuring(() => connect(name));
   } catch (error) {
     if (!(error instanceof LetoError)) throw error;

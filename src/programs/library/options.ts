@@ -12,9 +12,9 @@ import {
   type TlsSettings,
   transportKinds,
 } from '../../core/control/index.ts';
-import { abortSignalOption, optionComplaint } from './option-checks.ts';
+import { abortSignalOption, optionComplaint, optionsObject } from './option-checks.ts';
 
-/** The options of `startCluster`. Each has a default; `port` is 0, which takes free ports. */
+/** The options of `startCluster`. By default, `preset` is `managed-redis`, and `port` is 0, which takes free ports. */
 export interface StartOptions extends ClusterOptions {
   /**
    * Aborting this signal closes the cluster immediately.
@@ -71,7 +71,10 @@ const checks = {
   signal: abortSignalOption,
 } satisfies Record<Exclude<keyof StartOptions, LessonOption>, v.GenericSchema>;
 
-const schema = v.strictObject(v.entriesFromObjects([v.partial(v.object(checks))]), 'an object');
+const schema = v.pipe(
+  optionsObject,
+  v.strictObject(v.entriesFromObjects([v.partial(v.object(checks))])),
+);
 
 /**
  * Validates option names and types, and returns the options without those that are undefined or null.

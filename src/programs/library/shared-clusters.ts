@@ -1,6 +1,6 @@
 /** Lets other processes find a cluster of the library by its name, as they find one of `leto-cluster up`. */
 
-import { badOption, thrownMessage } from '../../core/base/index.ts';
+import { LetoError, thrownMessage } from '../../core/base/index.ts';
 import { ControlServer, type LocalCluster, serveWithinRun } from '../../engines/cluster/index.ts';
 
 type Release = () => Promise<void>;
@@ -12,20 +12,19 @@ interface Sharing {
 }
 
 const shared = new Map<string, Sharing>();
-/** The open clusters whose name was taken in this process. */
-const namesakes = new Map<object, string>();
-const nameTaken = 'another cluster has that name';
 
 /**
- * Opens the cluster's control sockets. A cluster needs none to work, so if that fails, for example because another
- * cluster has the name, this only warns. `onDown` is called for `leto-cluster down`.
+ * Opens the cluster's control sockets. If that fails, this only warns, because the cluster works without them, and
+ * `connectCluster` then fails by itself. `onDown` is called for `leto-cluster down`.
+ * @throws {LetoError} LETO_CLUSTER_RUNNING if the tests of this run would find another cluster by the name, so that
+ * their faults and `reset()` would hit that one
  */
 export async function shareCluster(cluster: LocalCluster, onDown: () => void): Promise<void> {
   const { name } = cluster;
-  if (shared.has(name)) {
-    if (!cluster.isClosed) namesakes.set(cluster, name);
-    return warnNotFound('connectCluster and the subcommands', name, `${nameTaken} in this process`);
-  }
+  // A cluster that is closing no longer needs its name.
+  const earlier = shared.get(name)?.cluster;
+  if (earlier?.isClosed) await unshareCluster(earlier);
+  if (shared.has(name)) throw nameTakenError(name, 'in this process; give each its own name');
   const opened = openSockets(cluster, onDown);
   shared.set(name, { cluster, opened });
   await opened;
@@ -40,8 +39,11 @@ async function openSockets(cluster: LocalCluster, onDown: () => void): Promise<R
   ]);
   const [machine, run] = results;
   if (machine.status === 'rejected') {
-    const why = describeFailure(machine.reason);
+    const isTaken = (machine.reason as { code?: string }).code === 'LETO_CLUSTER_RUNNING';
+    const why = isTaken ? 'another cluster has that name' : thrownMessage(machine.reason);
     if (run.status === 'fulfilled') warnNotFound('programs outside this run', name, why);
+    else if (isTaken)
+      throw nameTakenError(name, `and this run would find that one: ${thrownMessage(run.reason)}`);
     else
       warnNotFound(
         'connectCluster and the subcommands',
@@ -64,31 +66,23 @@ async function serveToMachine(cluster: LocalCluster, onDown: () => void): Promis
   }
 }
 
-function describeFailure(error: unknown): string {
-  const isTaken = (error as { code?: string }).code === 'LETO_CLUSTER_RUNNING';
-  return isTaken ? nameTaken : thrownMessage(error);
+function nameTakenError(name: string, detail: string): LetoError {
+  return new LetoError(
+    'LETO_CLUSTER_RUNNING',
+    `a cluster named ${name} is already running ${detail}`,
+  );
 }
 
 function warnNotFound(who: string, name: string, why: string): void {
   process.emitWarning(`${who} will not find this cluster as ${name}: ${why}`, 'LetoWarning');
 }
 
-/**
- * Refuses a name that may mean either of two clusters, because faults and `reset()` would hit the wrong one.
- * @throws {LetoError} LETO_BAD_OPTION
- */
-export function checkUnambiguous(name: string): void {
-  if (!namesakes.values().some((other) => other === name)) return;
-  throw badOption(`this process has started two clusters as ${name}; give each its own name`);
-}
-
 export async function unshareCluster(cluster: object): Promise<void> {
-  namesakes.delete(cluster);
   for (const [name, sharing] of shared) {
     if (sharing.cluster !== cluster) continue;
     shared.delete(name);
     // After a failure, there remains a socket on which nobody listens, which the next cluster of this name replaces.
-    for (const release of await sharing.opened) await release().catch(() => {});
+    for (const release of await sharing.opened.catch(() => [])) await release().catch(() => {});
     return;
   }
 }

@@ -1,6 +1,10 @@
 /** Starts a cluster for a user of the library. */
 
+// biome-ignore-all lint/complexity/noArguments: a rest parameter for what is refused would show in the public types.
+
 import {
+  type ClusterOptions,
+  checkArgumentCount,
   findPasswordOverride,
   isReadyBesideFailed,
   planCluster,
@@ -12,6 +16,8 @@ import { addOpenCluster, closeCluster, keepAliveDuring, placeOfCaller } from './
 import { checkOptions, type StartOptions } from './options.ts';
 import { shareCluster } from './shared-clusters.ts';
 
+/** A test's application meets the failovers of a managed Redis unless the test asks for milder ones. */
+const libraryDefaults = { preset: 'managed-redis', port: 0 } as const;
 /** The timeout for a new cluster to become ready. A cluster with slow elections gets a longer timeout. */
 const readyMsMax = 30_000;
 /** The startup timeout is at least this many election timeouts, so that a slowed cluster has time to elect a leader. */
@@ -21,9 +27,11 @@ const electionsMax = 5;
  * Starts a cluster in this process and resolves when it serves clients: by default three nodes on free
  * ports, whose data is deleted at the end. With a `name`, other processes find it: see `connectCluster`.
  *
- * If a running cluster already has the name, `startCluster` prints a warning and starts the new cluster anyway. Outside
- * the new run, such as in another terminal, the name still refers to the older cluster. It also does if the same
- * process started both clusters, so give each project of a Vitest workspace its own name.
+ * The cluster fails over as a managed Redis does: see the option `preset`. Give your application `cluster.primaryUrl`.
+ *
+ * A name that another open cluster of this process has is refused, so give each project of a Vitest workspace its own.
+ * If a cluster of another process has the name, `startCluster` prints a warning. The name then refers to the new
+ * cluster within this run, and to the older one elsewhere, such as in another terminal.
  *
  * You can also start a cluster in a file that Node preloads with `--import` or `--require`. This does not start
  * clusters recursively, because the cluster's own threads do not run preloaded files. Under `node --test`, each test
@@ -33,24 +41,25 @@ const electionsMax = 5;
  * you listen to the cluster with `events()`, `watch()` or `onLines()`. If the process is killed, its temporary data is
  * deleted the next time you start a cluster.
  * @throws {LetoError} LETO_BAD_OPTION, LETO_PORT_TAKEN, LETO_DATA_UNWRITABLE, LETO_DATA_FOREIGN,
- * LETO_DATA_LOCKED, LETO_DATA_DAMAGED, LETO_LEVELDB_MISSING, LETO_TIMED_OUT; the reason of `signal` when it aborts
+ * LETO_DATA_LOCKED, LETO_DATA_DAMAGED, LETO_LEVELDB_MISSING, LETO_CLUSTER_RUNNING, LETO_TIMED_OUT; the reason of
+ * `signal` when it aborts
  * @example await using cluster = await startCluster({ nodes: 5 });
  */
 export async function startCluster(options: StartOptions = {}): Promise<Cluster> {
+  checkArgumentCount('startCluster', arguments, 1);
   const place = placeOfCaller(startCluster);
-  const { signal, ...given } = checkOptions(options);
+  const { signal, ...given } = { ...libraryDefaults, ...checkOptions(options) };
   signal?.throwIfAborted();
   try {
     return await keepAliveDuring(async () => {
-      const cluster = await LocalCluster.start({ port: 0, ...given }, { letProcessEnd: true });
+      const cluster = await LocalCluster.start(given, { letProcessEnd: true });
       addOpenCluster(cluster, place);
       await untilReady(cluster, given, signal);
       const override = findPasswordOverride(cluster.view().events);
       if (override !== null) process.emitWarning(override, 'LetoWarning');
       const settings = await cluster.clientSettings();
       const faults = await connectToRelay(cluster.board, settings.faultAddress);
-      const stop = () => void closeCluster(cluster, {}).catch(() => {});
-      if (given.name !== undefined) await shareCluster(cluster, stop);
+      if (given.name !== undefined) await shareOrClose(cluster);
       return new Cluster(cluster, settings, faults);
     });
   } catch (error) {
@@ -58,17 +67,26 @@ export async function startCluster(options: StartOptions = {}): Promise<Cluster>
   }
 }
 
+async function shareOrClose(cluster: LocalCluster): Promise<void> {
+  try {
+    await shareCluster(cluster, () => void closeCluster(cluster, {}).catch(() => {}));
+  } catch (error) {
+    await closeCluster(cluster, {});
+    throw error;
+  }
+}
+
 /** Waits until the cluster is ready, and closes it on failure. Aborting `signal` closes it even after startup. */
 async function untilReady(
   cluster: LocalCluster,
-  options: StartOptions,
+  options: ClusterOptions,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const close = () => closeCluster(cluster, { force: true });
   signal?.addEventListener('abort', close, { once: true });
   try {
     signal?.throwIfAborted();
-    const { speed, electionTimeoutMsMax } = planCluster({ port: 0, ...options });
+    const { speed, electionTimeoutMsMax } = planCluster(options);
     if (speed === 0) return;
     const timeoutMs = Math.max(readyMsMax, (electionsMax * electionTimeoutMsMax) / speed);
     await cluster.waitUntil(isReadyBesideFailed, timeoutMs, 'the cluster to be ready');

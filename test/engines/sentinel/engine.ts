@@ -8,7 +8,9 @@ import { missing } from '../../helpers/tools.ts';
 
 export const skip = missing('redis-server') || (!existsSync('/proc/self/cwd') && 'it needs /proc');
 
+/** Starts Redis with Sentinels that disconnect all clients in a failover, as they do unless told otherwise. */
 export function start(t: TestContext, options: StartOptions = {}) {
   const electionTimeoutMs = [1000, 1600] as const;
-  return endWithTest(t, startCluster({ engine: 'sentinel', electionTimeoutMs, ...options }));
+  const plain = { engine: 'sentinel', electionTimeoutMs, keepConnections: false } as const;
+  return endWithTest(t, startCluster({ ...plain, ...options }));
 }

@@ -10,6 +10,7 @@ import { startCluster } from '../../../src/programs/library/index.ts';
 import { LetoNodes, LetoProcess, secretFlags, until } from '../../helpers/leto.ts';
 import { Program } from '../../helpers/program.ts';
 import { endWithTest } from '../../helpers/resources.ts';
+import { quickElections } from '../../helpers/timing.ts';
 import { PlainAuthority } from '../../programs/cli/plain-authority.ts';
 import { talk } from './login-subjects.ts';
 
@@ -199,7 +200,10 @@ test('an ACL change is refused if it locks everybody out of data that is kept, o
 
 test('the Raft ports of startCluster refuse a peer that knows the id of the cluster, but not its secret', async (t) => {
   const dataDir = (await setUp(t)).at('data');
-  const cluster = await endWithTest(t, startCluster({ dataDir, transport: 'tcp' }));
+  const cluster = await endWithTest(
+    t,
+    startCluster({ ...quickElections, dataDir, transport: 'tcp' }),
+  );
   assert.equal(await cluster.client().set('a', '1'), 'OK');
   const { clusterId } = JSON.parse(readFileSync(join(dataDir, 'cluster.json'), 'utf8'));
   const ends = { clusterId, from: nodeId('n2'), to: nodeId('n1'), advertisedAddresses: null };

@@ -6,7 +6,7 @@ import { Redis } from 'ioredis';
 import { startCluster } from '../../../src/programs/library/index.ts';
 import { until } from '../../helpers/leto.ts';
 import { endWithTest } from '../../helpers/resources.ts';
-import { steadyTiming } from '../../helpers/timing.ts';
+import { quickElections, steadyTiming } from '../../helpers/timing.ts';
 import { missing, redisCli } from '../../helpers/tools.ts';
 
 const skip = missing('redis-cli');
@@ -24,7 +24,10 @@ for (const transport of ['message-port', 'tcp'] as const) {
   test(`${transport}: CLUSTER NODES flags a killed, paused or isolated node as failed until it recovers`, {
     skip,
   }, async (t) => {
-    const cluster = await endWithTest(t, startCluster({ follower: 'moved', transport }));
+    const cluster = await endWithTest(
+      t,
+      startCluster({ ...quickElections, follower: 'moved', transport }),
+    );
     const [first, second, third] = ['n1', 'n2', 'n3'].map((id) => cluster.node(id));
     assert.ok(first && second && third);
     const faults = [
@@ -45,7 +48,7 @@ for (const transport of ['message-port', 'tcp'] as const) {
 test('a leader blocked in DEBUG SLEEP is replaced, and CLUSTER FAILOVER FORCE works while the leader is dead', {
   skip,
 }, async (t) => {
-  const cluster = await endWithTest(t, startCluster({ follower: 'moved' }));
+  const cluster = await endWithTest(t, startCluster({ ...quickElections, follower: 'moved' }));
   const sleeper = await cluster.leader();
   const slept = redisCli(sleeper.port, 'debug', 'sleep', '2');
   const next = await cluster.waitForLeader({ not: sleeper });

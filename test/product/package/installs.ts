@@ -110,7 +110,7 @@ async function runPrograms(t: TestContext, cwd: string, cluster: string, leto: s
 
 const libraryJob = `
 import { startCluster } from 'leto-cluster';
-const cluster = await startCluster({ electionTimeoutMs: [1000, 2000] });
+const cluster = await startCluster();
 const client = cluster.client();
 await client.set('greeting', 'hello');
 process.stdout.write(await client.get('greeting'));

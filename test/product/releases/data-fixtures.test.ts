@@ -6,6 +6,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { startCluster } from '../../../src/programs/library/index.ts';
+import { quickElections } from '../../helpers/timing.ts';
 import { dataFixtures } from './data-fixture.ts';
 import { latestRelease } from './format-fixtures.ts';
 import { restoreFixture, testDataFixtures, unpack } from './open-fixtures.ts';
@@ -19,7 +20,7 @@ test("the keys in the latest release's backup have been expiring since its date"
     dataFixtures().find(({ commit, hasBackup }) => commit === latestRelease && hasBackup) ??
     assert.fail();
   const { dataDir, takenMs } = await restoreFixture(t, fixture);
-  await using cluster = await startCluster({ dataDir });
+  await using cluster = await startCluster({ ...quickElections, dataDir });
   const { port } = await cluster.leader();
   const leftSeconds = (await withConnection(port, (ask) => ask('ttl', 's:expire'))) as number;
   const expected = 400 * 86_400 - (Date.now() - takenMs) / 1000;

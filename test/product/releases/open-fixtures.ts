@@ -14,7 +14,7 @@ import { clockMarkName } from '../../../src/node/storage/log/clock-mark-file.ts'
 import { startCluster } from '../../../src/programs/library/index.ts';
 import { LetoNodes } from '../../helpers/leto.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
-import { steadyTiming } from '../../helpers/timing.ts';
+import { quickElections, steadyTiming } from '../../helpers/timing.ts';
 import {
   backupName,
   type DataFixture,
@@ -102,7 +102,7 @@ async function withCluster(dataDir: string, leaders: readonly string[], use: Use
 async function dropPassword({ hadPassword }: DataFixture, dataDir: string): Promise<void> {
   if (!hadPassword) return;
   await assert.rejects(startCluster({ dataDir }), { message: /^clients needed a password/ });
-  await (await startCluster({ dataDir, password: false })).close();
+  await (await startCluster({ ...quickElections, dataDir, password: false })).close();
 }
 
 function testData(fixture: DataFixture): void {

@@ -33,7 +33,8 @@ function write(user, ...words) {
 
 for (const transport of ['message-port', 'tcp']) {
   test(`${transport}: a write through the library survives a failover`, async (t) => {
-    const cluster = await startCluster({ transport, port: takePorts(3), raftPort: takePorts(3) });
+    const ports = { port: takePorts(3), raftPort: takePorts(3), primaryPort: takePorts(1) };
+    const cluster = await startCluster({ transport, ...ports });
     t.after(() => cluster.close());
     const client = cluster.client();
     await client.set('greeting', 'hello');

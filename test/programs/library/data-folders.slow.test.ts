@@ -9,7 +9,7 @@ import { startCluster } from '../../../src/programs/library/index.ts';
 import { waitTimeoutMs } from '../../engines/cluster/fault-cluster.ts';
 import { connectTo } from '../../helpers/load.ts';
 import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.ts';
-import { steadyTiming } from '../../helpers/timing.ts';
+import { quickElections, steadyTiming } from '../../helpers/timing.ts';
 
 const folder = temporaryFolder(fileScope());
 
@@ -63,7 +63,7 @@ test('a folder that holds other files is refused, and left unchanged', async (t)
 
 test('the data of three nodes cannot be opened with `nodes: 5`', async (t) => {
   const dataDir = join(folder, 'three');
-  await (await endWithTest(t, startCluster({ port: 0, dataDir }))).close();
+  await (await endWithTest(t, startCluster({ ...quickElections, dataDir }))).close();
   const start = endWithTest(t, startCluster({ nodes: 5, port: 0, dataDir }));
   await assert.rejects(start, { code: 'LETO_BAD_OPTION', message: /start it without `nodes`/ });
 });
@@ -77,7 +77,7 @@ const losses = [
 for (const { what, path } of losses) {
   test(`a node that lost ${what} stays down and says so, and comes back with it`, async (t) => {
     const dataDir = join(folder, what.replaceAll(' ', '-'));
-    await (await endWithTest(t, startCluster({ port: 0, dataDir }))).close();
+    await (await endWithTest(t, startCluster({ ...quickElections, dataDir }))).close();
     const lost = join(dataDir, ...path);
     await rename(lost, `${lost}.aside`);
     await using cluster = await startCluster({ ...steadyTiming, port: 0, dataDir });

@@ -17,7 +17,7 @@ for (const { type, says } of [
   { type: 'failing', says: /disk/ },
 ] as const) {
   test(`a node whose disk is ${type} crashes and says so, each time, until its disk is repaired`, async () => {
-    await using cluster = await startCluster({ ...steadyTiming, port: 0 });
+    await using cluster = await startCluster({ ...steadyTiming, follower: 'error' });
     await cluster.waitForReady();
     const broken = 'n2';
     await cluster.disk(broken, { type });
@@ -35,7 +35,7 @@ for (const { type, says } of [
 }
 
 test('a node that lost entries to a lying disk gets them again from the next leader', async () => {
-  await using cluster = await startCluster({ ...steadyTiming, port: 0 });
+  await using cluster = await startCluster({ ...steadyTiming, follower: 'error' });
   await cluster.waitForReady();
   await cluster.disk('n1', { type: 'lying' });
   await writeWithRetry(cluster, 'key', 'value');

@@ -11,7 +11,7 @@ import { type Cluster, startCluster } from '../../../src/programs/library/index.
 import { temporaryFolder } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
 
-const options = { ...steadyTiming, nodes: 1, port: 0 };
+const options = { ...steadyTiming, nodes: 1 };
 const lifeMs = 600_000;
 const downMs = 2000;
 /** A follower's clock lags by the delay of its leader's last message, which can be long on a busy machine. */

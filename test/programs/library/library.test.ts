@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
+import { Redis } from 'ioredis';
 import { isOwnedByTest, knownClusterNames } from '../../../src/engines/cluster/socket/home.ts';
 import { type Cluster, connectCluster, startCluster } from '../../../src/programs/library/index.ts';
 import { setVariable } from '../../engines/cluster/fakes.ts';
@@ -208,25 +209,6 @@ test('an event stream and a client keep working when a node is stopped and resta
   assert.ok(seen.has('stopped') && seen.has('restarted'));
 });
 
-test('cluster methods reject unknown options with LETO_BAD_OPTION', async () => {
-  const misspelt = { delay: 100 } as object;
-  const code = 'LETO_BAD_OPTION';
-  for (const call of [
-    () => cluster.link('n1', 'n2', misspelt),
-    () => cluster.cut('n1', 'n2', misspelt),
-    () => cluster.add(misspelt),
-    () => cluster.waitForReady(misspelt),
-    () => cluster.leader(misspelt),
-    () => cluster.waitFor(() => true, misspelt),
-    () => cluster.waitForQuorum(misspelt),
-    () => cluster.reset(misspelt),
-    () => cluster.node('n1').log(misspelt),
-  ]) {
-    await assert.rejects(call, { code, message: /^there is no option delay; use / });
-  }
-  assert.deepEqual(cluster.status().links, []);
-});
-
 test('transfer() to a dead node rejects with a hint to restart it', async () => {
   await cluster.kill('n3');
   const message = 'n3 is dead; restart it';
@@ -235,47 +217,49 @@ test('transfer() to a dead node rejects with a hint to restart it', async () => 
   await cluster.waitForReady();
 });
 
-for (const [way, options] of Object.entries({
-  directly: {},
-  'through the primary port': { primaryPort: 0 },
-})) {
-  test(`a client that connects ${way} repeats a command whose reply is lost, in its database`, async (t) => {
-    const warnings = catchWarnings(t);
-    const cluster = await endWithTest(t, startCluster({ nodes: 1, ...options }));
-    const client = cluster.client();
-    await client.select(2);
-    const lost = cluster.loseNextReply({ command: 'INCRBY', key: 'é' });
-    assert.deepEqual([await client.incrby('a', 5), await client.incrby('é', 5)], [5, 10]);
-    assert.deepEqual(await lost, ['incrby', 'é', '5']);
-    void cluster.loseNextReply({ command: 'incr' });
-    assert.deepEqual(await client.multi().incr('a').exec(), [[null, 7]]);
+test("an application's client on primaryUrl repeats a command whose reply is lost, in its database", async (t) => {
+  const cluster = await endWithTest(t, startCluster({ nodes: 1 }));
+  const app = endWithTest(t, new Redis(cluster.primaryUrl)).on('error', () => {});
+  await app.select(2);
+  const lost = cluster.loseNextReply({ command: 'INCRBY', key: 'é' });
+  assert.deepEqual([await app.incrby('a', 5), await app.incrby('é', 5)], [5, 10]);
+  assert.deepEqual(await lost, ['incrby', 'é', '5']);
+  const inTransaction = cluster.loseNextReply({ command: 'incr' });
+  assert.deepEqual(await app.multi().incr('a').exec(), [[null, 7]]);
+  await inTransaction;
+});
 
-    void cluster.loseNextReply({ command: 'incr' });
-    const cautious = client.duplicate({ autoResendUnfulfilledCommands: false, db: 2 });
-    await assert.rejects(cautious.incr('a'), /Connection is closed/);
-    assert.deepEqual([await client.get('a'), warnings.length], ['8', 0]);
-    assert.equal(client.options.port, cluster.status().primaryPort ?? cluster.node('n1').port);
-    assert.throws(
-      () => cluster.client({ port: cluster.node('n1').port }),
-      /leave out the option port/,
-    );
+test('a client() that does not resend fails when its reply is lost, and client() refuses an address', async (t) => {
+  const cluster = await endWithTest(t, startCluster({ nodes: 1 }));
+  const client = cluster.client();
+  const lost = cluster.loseNextReply({ command: 'incr' });
+  const cautious = client.duplicate({ autoResendUnfulfilledCommands: false });
+  await assert.rejects(cautious.incr('a'), /Connection is closed/);
+  assert.deepEqual([await lost, await client.get('a')], [['incr', 'a'], '1']);
+  assert.throws(
+    () => cluster.client({ port: cluster.node('n1').port }),
+    /leave out the option port/,
+  );
+});
 
-    const unused = cluster.loseNextReply({ command: ['del', 'unlink'], key: 'a' });
-    await cluster.reset();
-    await assert.rejects(unused, {
-      code: 'LETO_NODE_STATE',
-      message: /no del or unlink on the key "a" .* was reset$/,
-    });
-    const last = cluster.loseNextReply({});
-    await cluster.close();
-    await assert.rejects(last, {
-      code: 'LETO_CLUSTER_GONE',
-      message: /no command took effect before the cluster was closed$/,
-    });
-    await assert.rejects(cluster.loseNextReply({}), { code: 'LETO_CLUSTER_GONE' });
-    assert.match(String(warnings[0]), /at .*library\.test.* lost no reply before/);
+test('loseNextReply() rejects if the cluster is reset or closed before it has hit', async (t) => {
+  const warnings = catchWarnings(t);
+  const cluster = await endWithTest(t, startCluster({ nodes: 1 }));
+  const unused = cluster.loseNextReply({ command: ['del', 'unlink'], key: 'a' });
+  await cluster.reset();
+  await assert.rejects(unused, {
+    code: 'LETO_NODE_STATE',
+    message: /no del or unlink on the key "a" .* was reset$/,
   });
-}
+  const last = cluster.loseNextReply({});
+  await cluster.close();
+  await assert.rejects(last, {
+    code: 'LETO_CLUSTER_GONE',
+    message: /no command took effect before the cluster was closed$/,
+  });
+  await assert.rejects(cluster.loseNextReply({}), { code: 'LETO_CLUSTER_GONE' });
+  assert.match(String(warnings[0]), /at .*library\.test.* lost no reply before/);
+});
 
 test('client() and reset() use the TLS settings of the cluster, whatever host its certificate names', async (t) => {
   const secure = await endWithTest(t, startCluster({ nodes: 1, tls: selfSigned() }));

@@ -1,6 +1,8 @@
 /** How the library starts, shares and ends a cluster, and when it keeps the process alive. The engine is a fake. */
 
 import assert from 'node:assert/strict';
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { LetoError } from '../../../src/core/base/index.ts';
@@ -38,7 +40,7 @@ test('a start waits for 30 s or five election timeouts, whichever is longer, and
     [0, []],
   ] as const) {
     const { mock } = t.mock.method(nextCluster(t), 'waitUntil');
-    await endWithTest(t, startCluster({ speed, electionTimeoutMs: [1000, 2000] }));
+    await endWithTest(t, startCluster({ speed }));
     assert.deepEqual(
       mock.calls.map((call) => call.arguments[1]),
       expected,
@@ -78,7 +80,7 @@ test('a start warns if an ACL rule overrides the password', async (t) => {
   assert.deepEqual(warnings, [text]);
 });
 
-test('a cluster whose name is taken starts with a warning, and leaves the name to its owner', async (t) => {
+test('a taken name fails the start if this run would find the other cluster, and otherwise warns', async (t) => {
   setVariable(t, 'LETO_CLUSTER_HOME', temporaryFolder(t, 'h'));
   const warnings = catchWarnings(t);
   const start = (name: string) => {
@@ -86,7 +88,12 @@ test('a cluster whose name is taken starts with a warning, and leaves the name t
     return endWithTest(t, startCluster({ name }));
   };
   const owner = await start('a');
-  await (await start('a')).close();
+  const second = nextCluster(t, { ...clusterView(), cluster: 'a' });
+  await assert.rejects(endWithTest(t, startCluster({ name: 'a' })), {
+    code: 'LETO_CLUSTER_RUNNING',
+    message: 'a cluster named a is already running in this process; give each its own name',
+  });
+  assert.equal(second.isClosed, true);
   assert.deepEqual(await knownClusterNames(), ['a']);
   await owner.close();
   const server = await ControlServer.claim('a', () => {});
@@ -96,10 +103,24 @@ test('a cluster whose name is taken starts with a warning, and leaves the name t
   await start('b');
   await (await ControlServer.claim('b', () => {})).release(false);
   assert.deepEqual(warnings, [
-    'connectCluster and the subcommands will not find this cluster as a: another cluster has that name in this process',
     'programs outside this run will not find this cluster as a: another cluster has that name',
     'programs outside this run will not find this cluster as b: no space',
   ]);
+});
+
+test('a name that another process has fails the start if this run cannot have a socket of its own', {
+  skip: process.platform === 'win32' && 'the name of a pipe has no such limit',
+}, async (t) => {
+  setVariable(t, 'LETO_CLUSTER_HOME', temporaryFolder(t, 'h'));
+  const server = await ControlServer.claim('a', () => {});
+  atEnd(t, () => server.release(false));
+  setVariable(t, 'TMPDIR', mkdtempSync(join(temporaryFolder(t), 'x'.repeat(100))));
+  const inner = nextCluster(t, { ...clusterView(), cluster: 'a' });
+  await assert.rejects(endWithTest(t, startCluster({ name: 'a' })), {
+    code: 'LETO_CLUSTER_RUNNING',
+    message: /this run would find that one: .* set TMPDIR to a shorter path$/,
+  });
+  assert.equal(inner.isClosed, true);
 });
 
 test('connectCluster checks its options first, and does not advise starting a cluster that only fails to answer', async (t) => {

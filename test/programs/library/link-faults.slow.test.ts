@@ -11,7 +11,7 @@ import {
   withClient,
   write,
 } from '../../engines/cluster/fault-cluster.ts';
-import { steadyTimeouts, steadyTiming } from '../../helpers/timing.ts';
+import { quickElections, steadyTimeouts, steadyTiming } from '../../helpers/timing.ts';
 import { leaderAfter, writeWithRetry } from './faults.ts';
 
 /** It may say why; it must not say OK. */
@@ -44,7 +44,12 @@ const facts: readonly Fact[] = [
 for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
   for (const [fact, check, options] of facts) {
     test(`${transport}: ${fact}`, async () => {
-      await using cluster = await startCluster({ port: 0, transport, ...options });
+      await using cluster = await startCluster({
+        ...quickElections,
+        follower: 'error',
+        transport,
+        ...options,
+      });
       await cluster.waitForReady();
       await check(cluster);
       await cluster.heal();
@@ -135,7 +140,7 @@ test('a node that is added under the id of an isolated and removed one has no li
 });
 
 test('bad links are refused with a code, and change nothing', async () => {
-  await using cluster = await startCluster({ port: 0 });
+  await using cluster = await startCluster(quickElections);
   await assert.rejects(cluster.cut('n1', 'n7'), { code: 'LETO_NO_SUCH_NODE' });
   await assert.rejects(cluster.cut('n1', 'n1'), { code: 'LETO_BAD_OPTION' });
   await assert.rejects(cluster.link('n1', 'n2', { drop: 2 }), { code: 'LETO_BAD_OPTION' });

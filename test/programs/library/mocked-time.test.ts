@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { temporaryFolder } from '../../helpers/resources.ts';
+import { quickElections } from '../../helpers/timing.ts';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 const dayMs = 86_400_000;
@@ -55,7 +56,7 @@ const fake = `
 const useClocks = `
   (async () => {
     const dataDir = process.argv[1];
-    const cluster = await startCluster({ dataDir });
+    const cluster = await startCluster({ ...${JSON.stringify(quickElections)}, dataDir });
     await startCluster({ dataDir }).catch(({ code }) => console.log(code));
     await cluster.speed(0.5);
     await cluster.speed(1);

@@ -11,7 +11,7 @@ import { steadyTiming } from '../../helpers/timing.ts';
 const writes = 20_000;
 
 test('without a quorum each of many writes is answered, and the cluster recovers with its majority', async (t) => {
-  await using cluster = await startCluster({ ...steadyTiming, port: 0 });
+  await using cluster = await startCluster({ ...steadyTiming, follower: 'error' });
   await cluster.waitForReady();
   const leader = leaderOf(cluster.view());
   assert.ok(leader?.respPort);

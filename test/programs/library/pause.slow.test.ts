@@ -27,7 +27,12 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
   describe(`${transport}: pauses`, () => {
     for (const reads of ['linearizable', 'lease'] as ReadMode[]) {
       test(`a ${reads} read that waits in the socket of a paused leader does not come back stale`, async () => {
-        await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport, reads });
+        await using cluster = await startCluster({
+          ...steadyTimeouts,
+          follower: 'error',
+          transport,
+          reads,
+        });
         await cluster.waitForReady();
         const old = await leaderAfter(cluster, null);
         await write(cluster, old, 'key', 'old');
@@ -49,7 +54,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
     }
 
     test('a resumed node catches up on all that it missed', async () => {
-      await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport });
+      await using cluster = await startCluster({ ...steadyTimeouts, follower: 'error', transport });
       await cluster.waitForReady();
       const leader = await leaderAfter(cluster, null);
       const paused = leader === 'n1' ? 'n2' : 'n1';
@@ -62,7 +67,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
     });
 
     test('a paused node can be killed and restarted', async () => {
-      await using cluster = await startCluster({ ...steadyTimeouts, port: 0, transport });
+      await using cluster = await startCluster({ ...steadyTimeouts, follower: 'error', transport });
       await cluster.waitForReady();
       for (let round = 0; round < 3; round += 1) {
         await cluster.pause('n2');
@@ -76,7 +81,7 @@ for (const transport of ['message-port', 'tcp'] as TransportKind[]) {
 }
 
 test('an impossible pause or resume is rejected with a code and the reason', async () => {
-  await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
+  await using cluster = await startCluster({ ...steadyTimeouts, follower: 'error' });
   await cluster.waitForReady();
   const refused = (message: RegExp) => ({ code: 'LETO_NODE_STATE', message });
   await assert.rejects(cluster.resume('n1'), refused(/n1 is not paused/));
@@ -91,7 +96,7 @@ test('an impossible pause or resume is rejected with a code and the reason', asy
 });
 
 test('concurrent pauses and resumes leave the cluster healthy', async () => {
-  await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
+  await using cluster = await startCluster({ ...steadyTimeouts, follower: 'error' });
   for (let round = 0; round < 20; round += 1) {
     const pause = cluster.pause('n1');
     const resume = cluster.resume('n1');
@@ -103,7 +108,7 @@ test('concurrent pauses and resumes leave the cluster healthy', async () => {
 });
 
 test('close() resumes a paused node, and then stops it', async (t) => {
-  const cluster = await endWithTest(t, startCluster({ ...steadyTimeouts, port: 0 }));
+  const cluster = await endWithTest(t, startCluster({ ...steadyTimeouts, follower: 'error' }));
   await cluster.waitForReady();
   await cluster.pause('n2');
   await cluster.close();
@@ -111,7 +116,7 @@ test('close() resumes a paused node, and then stops it', async (t) => {
 });
 
 test('close() with `force` kills a paused node', async (t) => {
-  const cluster = await endWithTest(t, startCluster({ ...steadyTimeouts, port: 0 }));
+  const cluster = await endWithTest(t, startCluster({ ...steadyTimeouts, follower: 'error' }));
   await cluster.waitForReady();
   await cluster.pause('n2');
   await cluster.close({ force: true });
@@ -119,7 +124,7 @@ test('close() with `force` kills a paused node', async (t) => {
 });
 
 test('a paused node refuses a snapshot, and `all` leaves it out', async () => {
-  await using cluster = await startCluster({ ...steadyTimeouts, port: 0 });
+  await using cluster = await startCluster({ ...steadyTimeouts, follower: 'error' });
   await cluster.waitForReady();
   await cluster.pause('n2');
   await assert.rejects(cluster.snapshot('n2'), { code: 'LETO_NODE_STATE', message: /paused/ });

@@ -143,6 +143,17 @@ for (const [way, startAny] of Object.entries(starts)) {
     assert.equal(hasEvent('becamePreCandidate'), false);
   });
 
+  test(`${way} keeps lease reads with the preset, whose fast failover would turn them off`, async (t) => {
+    const cluster = await start(
+      t,
+      withoutElections('--preset managed-redis --reads lease', { reads: 'lease' }),
+    );
+    const leader = await dial(t, cluster, 'n1');
+    await leader.check(['set a 1', '+OK']);
+    await cluster.isolate('n1');
+    await leader.check(['get a', '1']);
+  });
+
   test(`${way} can start with slowed time, record the run, and let a leader go on without a majority`, async (t) => {
     const record = join(temporaryFolder(t), 'run.jsonl');
     const cluster = await start(t, [

@@ -12,13 +12,14 @@ import {
 } from '../../engines/cluster/fault-cluster.ts';
 import { nextOf, rolesOf } from '../../engines/cluster/time-words.ts';
 import { endWithTest } from '../../helpers/resources.ts';
+import { quickElections } from '../../helpers/timing.ts';
 import { leaderAfter } from './faults.ts';
 
 /** More than any of these tests needs. */
 const stepsMax = 200;
 
 async function readyCluster(t: TestContext): Promise<Cluster> {
-  const cluster = await endWithTest(t, startCluster());
+  const cluster = await endWithTest(t, startCluster(quickElections));
   await cluster.waitForReady();
   return cluster;
 }

@@ -19,7 +19,7 @@ import {
   type TransportKind,
   transportKinds,
 } from './node-settings.ts';
-import { expandPreset, type PresetName, presetNames } from './presets.ts';
+import { type PresetName, presetDefaults, presetNames } from './presets.ts';
 
 /** The options of `up` and `startCluster`. Each has a default. */
 export interface ClusterOptions {
@@ -27,6 +27,7 @@ export interface ClusterOptions {
    * `managed-redis` is the set-up for testing an application that has one `REDIS_URL`. It stands for `primaryPort: 0`,
    * `keepConnections: true`, `follower: 'readonly'`, `electionTimeoutMs: [1000, 2000]` and `failover: 'fast'`, each of
    * which you can override. With it, `loseNextReply` defaults to `consumer: true` for commands such as BRPOP.
+   * It is the default of `startCluster`, but not of `up`.
    */
   readonly preset?: PresetName;
   /** The name of the cluster: 1 to 64 letters, digits, `-` and `_`. Other processes find the cluster by it. */
@@ -44,11 +45,11 @@ export interface ClusterOptions {
   readonly raftPort?: number;
   /** The HTTP port of n1; n2 gets the next one, and so on. 0 uses free ports. If omitted, HTTP is off. */
   readonly httpPort?: number;
-  /** One more port, which relays to whichever node leads. 0 uses a free port. If omitted, it is off. */
+  /** One more port, which relays to whichever node leads. 0 uses a free port, which is the default of `startCluster`. */
   readonly primaryPort?: number;
   /**
    * Makes the primary port move only new connections to a new leader, as a change in DNS does. An open connection stays
-   * on its node until that node dies. The default of `follower` is then `readonly`.
+   * on its node until that node dies. The default of `follower` is then `readonly`. It is on by default in `startCluster`.
    */
   readonly keepConnections?: boolean;
   readonly transport?: TransportKind;
@@ -69,11 +70,15 @@ export interface ClusterOptions {
    * Redis's `notify-keyspace-events`, such as `Ex` for expired keys.
    */
   readonly notifyKeyspaceEvents?: string;
+  /** `lease` makes `timeout` the default of `failover`, because fast failover turns leases off. */
   readonly reads?: ReadMode;
   /** Each election timeout is drawn at random from [min, max), in milliseconds. */
   readonly electionTimeoutMs?: readonly [min: number, max: number];
   readonly heartbeatMs?: number;
-  /** With `fast`, a closed connection to the leader starts a PreVote immediately. */
+  /**
+   * With `fast`, the default of `startCluster`, a closed connection to the leader starts a PreVote immediately. With
+   * `timeout`, a killed leader is replaced only after `electionTimeoutMs`.
+   */
   readonly failover?: 'timeout' | 'fast';
   readonly preVote?: boolean;
   readonly checkQuorum?: boolean;
@@ -157,15 +162,16 @@ const allDefaults = {
  */
 export function planCluster(options: ClusterOptions) {
   const defined = Object.entries(options).filter(([, value]) => value !== undefined);
-  const given = expandPreset<ClusterOptions>(Object.fromEntries(defined));
+  const given: ClusterOptions = Object.fromEntries(defined);
   const follower: FollowerMode = given.keepConnections ? 'readonly' : allDefaults.follower;
-  const all = { ...allDefaults, follower, ...given };
+  const defaults = { ...allDefaults, follower, ...presetDefaults(given) };
+  const all = { ...defaults, ...given };
   const nodes = checkWholeNumber('nodes', all.nodes, 1, nodesMax);
   const [shortestMs, longestMs] = checkPair('election timeout', all.electionTimeoutMs);
   const plan = {
     preset: all.preset === null ? null : checkOneOf('preset', all.preset, presetNames),
     name: all.name,
-    engine: checkEngine(all.engine, Object.entries(given)),
+    engine: checkEngine(all.engine, defined, defaults),
     /** The nodes of a new cluster. An existing data folder has its own list. */
     ids: Array.from({ length: nodes }, (_, at) => nodeId(`n${at + 1}`)),
     /** True if the user specified the node count. A data folder with a different count is then rejected. */
@@ -210,8 +216,11 @@ export function planCluster(options: ClusterOptions) {
   return plan;
 }
 
-function checkEngine(engine: EngineName, given: readonly [string, unknown][]): EngineName {
-  const defaults: Readonly<Record<string, unknown>> = allDefaults;
+function checkEngine(
+  engine: EngineName,
+  given: readonly [string, unknown][],
+  defaults: Readonly<Record<string, unknown>>,
+): EngineName {
   const changed = given.filter(([name, value]) => value !== defaults[name]);
   if (engine === 'sentinel') checkSentinelOptions(changed);
   return checkOneOf('engine', engine, engineNames);
@@ -333,14 +342,30 @@ export type LessonOption = 'oneEntryPerMessage' | 'logTail' | 'trustClocks' | 'f
 
 /**
  * Rejects unknown option names, so that a misspelt option is not silently ignored.
- * @throws {LetoError} LETO_BAD_OPTION when `options` has a name that is not `allowed`
+ * @throws {LetoError} LETO_BAD_OPTION when `options` is not an object, or has a name that is not `allowed`
  * @example checkOptionNames({ delay: 5 }, ['drop', 'delayMs']); // there is no option delay; use drop or ...
  */
 export function checkOptionNames(options: object, allowed: readonly string[]): void {
-  const unknown = Object.keys(options).find((name) => !allowed.includes(name));
-  if (unknown === undefined) return;
   const names = allowed.join(' or ');
-  throw badOption(`there is no option ${unknown}; use ${names}`);
+  if (!isOptionsObject(options)) throw badOption(`the options must be an object with ${names}`);
+  const unknown = Object.keys(options).find((name) => !allowed.includes(name));
+  if (unknown !== undefined) throw badOption(`there is no option ${unknown}; use ${names}`);
+}
+
+/** False for a promise, an array or a flag. The tag also tells objects from another realm, such as Jest's sandbox. */
+export function isOptionsObject(value: unknown): value is object {
+  return Object.prototype.toString.call(value) === '[object Object]';
+}
+
+/**
+ * Rejects what a caller in JavaScript has passed beyond the `count` arguments of a method, such as options or a second
+ * node, because the method would otherwise do less than the caller believes.
+ * @throws {LetoError} LETO_BAD_OPTION
+ */
+export function checkArgumentCount(method: string, given: ArrayLike<unknown>, count: number): void {
+  if (Array.from(given).every((value, at) => at < count || value === undefined)) return;
+  const takes = ['no arguments', 'only one argument'][count] ?? `only ${count} arguments`;
+  throw badOption(`${method}() takes ${takes}; leave out the rest`);
 }
 
 /** Returns the id for a node that is added. @throws {LetoError} LETO_BAD_OPTION when none is free */

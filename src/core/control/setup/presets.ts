@@ -1,5 +1,7 @@
 /** Presets: names for sets of cluster options that belong together. */
 
+import type { ReadMode } from '../../raft/index.ts';
+
 export const presetNames = ['managed-redis'] as const;
 
 export type PresetName = (typeof presetNames)[number];
@@ -15,9 +17,11 @@ const presets = {
   },
 } as const satisfies Record<PresetName, object>;
 
-/** Fills in the options of the preset. An option that the user has given overrides it. */
-export function expandPreset<Options extends { readonly preset?: PresetName }>(
-  given: Options,
-): Options {
-  return { ...(given.preset && presets[given.preset]), ...given };
+/** Returns the defaults that the preset of `given` sets. It sets none that would take the effect from a given option. */
+export function presetDefaults(given: { readonly preset?: PresetName; readonly reads?: ReadMode }) {
+  const defaults = given.preset && presets[given.preset];
+  // A lease is safe only while followers wait out their election timeout, so fast failover turns leases off.
+  return defaults && given.reads === 'lease'
+    ? { ...defaults, failover: 'timeout' as const }
+    : defaults;
 }

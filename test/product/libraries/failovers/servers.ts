@@ -40,7 +40,9 @@ const heartbeatMs = 250;
 async function startEngine(t: CleanupScope, options: StartOptions): Promise<FaultyServers> {
   const electionTimeoutMs = [failureTimeoutMs, 2 * failureTimeoutMs] as const;
   const timing = { electionTimeoutMs, ...(options.engine ? {} : { heartbeatMs }) };
-  const cluster = await endWithTest(t, startCluster({ ...options, ...timing }));
+  // The table compares clients, so both servers notice a dead leader only by its silence, and Sentinel ends connections.
+  const plain = { failover: 'timeout', keepConnections: false } as const;
+  const cluster = await endWithTest(t, startCluster({ ...plain, ...options, ...timing }));
   const old = await cluster.leader();
   const ids = cluster.status().nodes.map(({ id }) => id);
   const order = [old.id, ...ids.filter((id) => id !== old.id)];
