@@ -121,7 +121,10 @@ describe('the example projects, installed with the packed package', { skip: offl
         await cluster.reset().finally(() => meet(2));
         await cluster.close();`;
       addFilesThatMeet(cwd, body);
-      await assert.rejects(run(cwd, `${command} meeting --maxWorkers=2`), /reset\(\) .* another process or thread is connected/);
+      await assert.rejects(
+        run(cwd, `${command} meeting --maxWorkers=2`),
+        /reset\(\) .* another process or thread is connected/,
+      );
     });
   }
 

@@ -185,7 +185,10 @@ test('reset() fails, and changes nothing, for as long as another file is connect
   const other = await startFile(t);
   const lost = cluster.loseNextReply({ command: 'get' });
   assert.equal(await other('reset'), 'LETO_FAULT_MISSED');
-  await assert.rejects(owner.reset(), /another process or thread is connected; .* one after another/);
+  await assert.rejects(
+    owner.reset(),
+    /another process or thread is connected; .* one after another/,
+  );
   assert.deepEqual(await Promise.all([cluster.client().get('a'), lost]), ['b', ['get', 'a']]);
   await other('close');
   await cluster.reset();

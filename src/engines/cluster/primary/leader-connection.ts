@@ -66,10 +66,13 @@ export function connectToLeader(
   const plain = connectToNode(board.view, leader, takesShortcut);
   const socket = secure(plain, tls);
   // Only a connected TCP socket has a remote port, and can be reset.
-  const reset = () =>
-    plain.connecting || plain.destroyed || !plain.remotePort
-      ? socket.destroy()
-      : plain.resetAndDestroy();
+  const reset = () => {
+    if (plain.connecting || plain.destroyed || !plain.remotePort) socket.destroy();
+    // During a half-close, a reset fails with EINVAL, and the socket then never closes.
+    else if (plain.writableEnded && !plain.writableFinished && plain.writableLength === 0)
+      plain.once('finish', reset);
+    else plain.resetAndDestroy();
+  };
   let timer: NodeJS.Timeout | undefined;
   const stop = board.onChange(() => {
     if (timer || !isReplaced(board.view, leader)) return;

@@ -8,10 +8,10 @@ import {
 } from '../../../core/base/index.ts';
 import { beforeLog } from '../../../core/raft/index.ts';
 import type { Connection } from '../client/connection.ts';
+import { demotedReply } from '../client/demoted-primary.ts';
 import { PendingReply } from '../client/pending-command.ts';
 import { knownLeader } from '../forward/known-leader.ts';
 import { notLeaderReply } from '../forward/redirection.ts';
-import { demotedReply } from '../client/demoted-primary.ts';
 import type { NodeContext } from '../node-context.ts';
 import { runFailover } from './failover-commands.ts';
 import { parseInteger, parseTimeout } from './integers.ts';
