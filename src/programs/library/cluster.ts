@@ -3,6 +3,8 @@
  * wait helpers, and faults that last for the duration of a callback.
  */
 
+// biome-ignore-all lint/complexity/noArguments: a rest parameter for what is refused would show in the public types.
+
 import type { Redis, RedisOptions } from 'ioredis';
 import { badOption, type LetoError } from '../../core/base/index.ts';
 import {
@@ -10,13 +12,14 @@ import {
   type ClientAccess,
   type ClusterEvent,
   type ClusterView,
+  checkArgumentCount,
   checkOptionNames,
   type EntryHistory,
   type Intent,
   isLinkCut,
+  isOptionsObject,
   leaderOf,
   majority,
-  matchName,
   type NodeStatus,
   type NodeView,
   type Question,
@@ -44,10 +47,14 @@ import type { ExploreContext } from './explore/scenario-run.ts';
 import { FollowingClients } from './following-client.ts';
 import { toLibraryError } from './library-words.ts';
 import { type LoseReplyOptions, LostReplies } from './lost-replies.ts';
+import {
+  checkQuestionFields,
+  KnownNodes,
+  readWaitOptions,
+  waitMsDefault,
+} from './method-options.ts';
 import { closeCluster, keepAliveDuring, placeOfCaller, subscribe } from './open-clusters.ts';
 import { resetCluster } from './reset.ts';
-
-const waitMsDefault = 30_000;
 
 /** The options of a wait. A plain number is read as `timeoutMs`. */
 export interface WaitOptions {
@@ -56,7 +63,7 @@ export interface WaitOptions {
 }
 
 export interface LeaderWaitOptions extends WaitOptions {
-  /** A node to exclude, such as the leader that was just killed. */
+  /** A node to exclude, such as the leader that was just killed. `undefined` is refused. */
   readonly not?: string | { readonly id: string };
 }
 
@@ -75,6 +82,7 @@ export class Cluster extends ClusterVerbs {
   readonly #access: ClientAccess;
   readonly #clients: FollowingClients;
   readonly #owner: NodeOwner;
+  readonly #knownNodes: KnownNodes;
   /** Maps the result of a fault-injecting method to a function that undoes the fault, which `during` calls. */
   readonly #undos = new WeakMap<AffectedNodes, () => Promise<void>>();
 
@@ -89,11 +97,12 @@ export class Cluster extends ClusterVerbs {
     this.#explorer = new Explorer({
       verbs: this,
       callRelay,
-      reset: () => this.#reset(),
+      reset: () => this.#reset(waitMsDefault),
       waitForReady: () => this.waitForReady(),
       urlOf: (port) => this.#urlOf(port),
     });
     this.#clients = new FollowingClients(cluster.board, follower, followingPort);
+    this.#knownNodes = new KnownNodes(cluster.board);
     this.#owner = {
       verbs: this,
       statusOf: (id) => this.#statusOf(id),
@@ -129,7 +138,8 @@ export class Cluster extends ClusterVerbs {
    * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example const leader = await cluster.leader();
    */
-  leader(options: WaitOptions | number = {}): Promise<ClusterNode> {
+  async leader(options: WaitOptions | number = {}): Promise<ClusterNode> {
+    checkArgumentCount('leader', arguments, 1);
     return this.waitForLeader(options);
   }
 
@@ -139,6 +149,7 @@ export class Cluster extends ClusterVerbs {
    * @example cluster.node('n2').status().role
    */
   node(id: string): ClusterNode {
+    checkArgumentCount('node', arguments, 1);
     return new ClusterNode(this.#findNode(id).id, this.#owner);
   }
 
@@ -184,9 +195,8 @@ export class Cluster extends ClusterVerbs {
    * const client = new Redis(endpoint.url);
    * await endpoint.cut();
    */
-  endpoint(): Promise<Endpoint>;
-  async endpoint(...extra: unknown[]): Promise<Endpoint> {
-    if (extra.length > 0) throw badOption('endpoint() takes no options');
+  async endpoint(): Promise<Endpoint> {
+    checkArgumentCount('endpoint', arguments, 0);
     const port = await perform(() => this.#callRelay('openEndpoint', false));
     return new Endpoint(this.#urlOf(port), port, this.#callRelay, this.#lostReplies);
   }
@@ -207,10 +217,11 @@ export class Cluster extends ClusterVerbs {
    *   if (count > 1) throw new Error('paid twice');
    * });
    */
-  explore(
+  async explore(
     scenario: (context: ExploreContext) => unknown,
     options: ExploreOptions = {},
   ): Promise<ExploreResult> {
+    checkArgumentCount('explore', arguments, 2);
     return keepAliveDuring(() =>
       this.#explorer.explore(scenario, options, this.view().nodes.length),
     );
@@ -242,6 +253,7 @@ export class Cluster extends ClusterVerbs {
    * console.log(await lost); // [ 'incr', 'visits' ]
    */
   loseNextReply(options: LoseReplyOptions = {}): Promise<string[]> {
+    checkArgumentCount('loseNextReply', arguments, 1);
     return this.#lostReplies.arm(options, placeOfCaller(this.loseNextReply));
   }
 
@@ -264,6 +276,8 @@ export class Cluster extends ClusterVerbs {
    * @example await cluster.client({ keyPrefix: 'shop:' }).set('greeting', 'hello');
    */
   client(options: RedisOptions = {}): Redis {
+    checkArgumentCount('client', arguments, 1);
+    if (!isOptionsObject(options)) throw badOption('client() takes an object of ioredis options');
     // As in ioredis, an option such as `password: undefined` leaves the default alone.
     const given = Object.entries(options).filter(([, value]) => value !== undefined);
     return this.#clients.create({ ...this.#access, ...Object.fromEntries(given) });
@@ -274,6 +288,7 @@ export class Cluster extends ClusterVerbs {
    * @example const term = Math.max(...cluster.status().nodes.map((node) => node.term ?? 0));
    */
   status(): Status {
+    checkArgumentCount('status', arguments, 0);
     this.#cluster.board.refreshRows();
     return toStatus(this.view(), this.#cluster.nowMs());
   }
@@ -283,6 +298,7 @@ export class Cluster extends ClusterVerbs {
    * @example const dropped = cluster.view().dropped.map(({ entries }) => entries.at(-1)?.title);
    */
   view(): ClusterView {
+    checkArgumentCount('view', arguments, 0);
     return this.#cluster.board.view;
   }
 
@@ -296,9 +312,8 @@ export class Cluster extends ClusterVerbs {
     predicate: (view: ClusterView) => boolean,
     options: (WaitOptions & { readonly what?: string }) | number = {},
   ): Promise<void> {
-    const given = toWaitOptions(options);
-    checkOptionNames(given, ['timeoutMs', 'what']);
-    const { timeoutMs = waitMsDefault, what = 'the condition' } = given;
+    checkArgumentCount('waitFor', arguments, 2);
+    const { timeoutMs, what = 'the condition' } = readWaitOptions(options, 'what');
     return perform(() =>
       this.#cluster.waitUntil((view) => checkAnswer(predicate(view)), timeoutMs, what),
     );
@@ -309,27 +324,21 @@ export class Cluster extends ClusterVerbs {
    *
    * An isolated leader still counts as the leader until it steps down or is replaced, so pass it as `not` to wait for
    * its successor.
-   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE, LETO_BAD_OPTION when `not` is not one node
+   * @throws {LetoError} LETO_TIMED_OUT, LETO_CLUSTER_GONE, LETO_BAD_OPTION when `not` is not one node,
+   * LETO_NO_SUCH_NODE when the cluster has never had it
    * @example const next = await cluster.waitForLeader({ not: old });
    */
   async waitForLeader(options: LeaderWaitOptions | number = {}): Promise<ClusterNode> {
-    const given = toWaitOptions(options);
-    checkOptionNames(given, ['not', 'timeoutMs']);
-    const { not, ...wait } = given;
-    const ids = this.view().nodes.map(({ id }) => id);
-    const other = typeof not === 'object' ? not?.id : not && matchName(not, ids);
-    // The node need not exist, because it may have been removed.
-    if (not !== undefined && !/^n\d$/i.test(String(other)))
-      throw badOption(
-        'not must be one node or its id, such as nodes[0] of what a fault resolves with',
-      );
+    checkArgumentCount('waitForLeader', arguments, 1);
+    const given = readWaitOptions(options, 'not');
+    const other = this.#knownNodes.excludedBy(given);
     let leader = '';
     const hasLeader = (view: ClusterView) => {
       leader = servingLeaderOf(view)?.id ?? '';
       return leader !== '' && leader !== other;
     };
-    const what = other === undefined ? 'a leader' : `a leader other than ${other}`;
-    await this.waitFor(hasLeader, { what, ...wait });
+    const what = other === null ? 'a leader' : `a leader other than ${other}`;
+    await this.waitFor(hasLeader, { what, timeoutMs: given.timeoutMs });
     return this.node(leader);
   }
 
@@ -339,7 +348,8 @@ export class Cluster extends ClusterVerbs {
    * @example await cluster.waitForQuorum({ timeoutMs: 5000 });
    */
   async waitForQuorum(options: WaitOptions | number = {}): Promise<void> {
-    return this.waitFor(hasQuorum, { what: 'a majority', ...toWaitOptions(options) });
+    checkArgumentCount('waitForQuorum', arguments, 1);
+    return this.waitFor(hasQuorum, { what: 'a majority', ...readWaitOptions(options) });
   }
 
   /**
@@ -352,9 +362,9 @@ export class Cluster extends ClusterVerbs {
    * await cluster.waitForReady();
    */
   async waitForReady(options: WaitOptions | number = {}): Promise<void> {
-    const given = toWaitOptions(options);
-    checkOptionNames(given, ['timeoutMs', 'what']);
-    return perform(() => this.#cluster.waitForReady(given.timeoutMs));
+    checkArgumentCount('waitForReady', arguments, 1);
+    const { timeoutMs } = readWaitOptions(options);
+    return perform(() => this.#cluster.waitForReady(timeoutMs));
   }
 
   /**
@@ -379,10 +389,10 @@ export class Cluster extends ClusterVerbs {
    * @example t.after(() => cluster.reset());
    */
   async reset(options: WaitOptions | number = {}): Promise<void> {
-    const given = toWaitOptions(options);
-    checkOptionNames(given, ['timeoutMs']);
+    checkArgumentCount('reset', arguments, 1);
+    const { timeoutMs } = readWaitOptions(options);
     await this.#explorer.stop('reset');
-    return this.#reset(given.timeoutMs);
+    return this.#reset(timeoutMs);
   }
 
   /**
@@ -391,6 +401,7 @@ export class Cluster extends ClusterVerbs {
    * @example for await (const { text } of cluster.events()) console.log(text);
    */
   events(): AsyncIterableIterator<ClusterEvent> {
+    checkArgumentCount('events', arguments, 0);
     return eventStream(this.#cluster);
   }
 
@@ -400,6 +411,7 @@ export class Cluster extends ClusterVerbs {
    * @example const stop = cluster.watch((change) => console.log(change.type));
    */
   watch(listener: (change: ViewChange) => void): () => void {
+    checkArgumentCount('watch', arguments, 1);
     return subscribe(this.#cluster, (guarded) => this.#cluster.watch(guarded), listener);
   }
 
@@ -410,6 +422,7 @@ export class Cluster extends ClusterVerbs {
    * @example const stop = cluster.onLines('n1', (lines) => console.log(lines.join('\n')));
    */
   onLines(node: string, listener: (lines: readonly string[]) => void): () => void {
+    checkArgumentCount('onLines', arguments, 2);
     return subscribe(this.#cluster, (guarded) => this.#cluster.onLines(node, guarded), listener);
   }
 
@@ -420,7 +433,9 @@ export class Cluster extends ClusterVerbs {
    * LETO_TIMED_OUT, LETO_CLUSTER_GONE
    * @example const { pairs } = await cluster.ask({ type: 'keys', node: 'n2', prefix: 'user:', max: 10 });
    */
-  ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+  async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
+    checkArgumentCount('ask', arguments, 1);
+    checkQuestionFields(question);
     return perform(() => this.#cluster.ask(question));
   }
 
@@ -436,6 +451,7 @@ export class Cluster extends ClusterVerbs {
     fault: AffectedNodes | PromiseLike<AffectedNodes>,
     fn: (affected: AffectedNodes) => T | PromiseLike<T>,
   ): Promise<T> {
+    checkArgumentCount('during', arguments, 2);
     const affected = await fault;
     const undo = this.#undos.get(affected);
     if (!undo) throw noFaultError();
@@ -457,7 +473,8 @@ export class Cluster extends ClusterVerbs {
    * @example const { entries } = await cluster.why(4);
    * console.log(entries.map(({ title, because }) => `${title}: ${because}`));
    */
-  why(index: number): Promise<EntryHistory> {
+  async why(index: number): Promise<EntryHistory> {
+    checkArgumentCount('why', arguments, 1);
     return this.ask({ type: 'why', index, node: null });
   }
 
@@ -468,6 +485,8 @@ export class Cluster extends ClusterVerbs {
    * @example t.after(() => cluster.close());
    */
   async close(options: { readonly force?: boolean } = {}): Promise<void> {
+    checkArgumentCount('close', arguments, 1);
+    checkOptionNames(options, ['force']);
     const stopped = this.#explorer.stop('close');
     if (stopped) await stopped;
     return this.#lostReplies.endBefore('closed', () => closeCluster(this.#cluster, options));
@@ -481,7 +500,7 @@ export class Cluster extends ClusterVerbs {
     await this.close();
   }
 
-  #reset(timeoutMs = waitMsDefault): Promise<void> {
+  #reset(timeoutMs: number): Promise<void> {
     return this.#lostReplies.endBefore('reset', () =>
       perform(() => resetCluster(this.#cluster, this.#access, timeoutMs)),
     );
@@ -519,15 +538,6 @@ export class Cluster extends ClusterVerbs {
     const login = password === undefined ? '' : `:${encodeURIComponent(password)}@`;
     return `${tls ? 'rediss' : 'redis'}://${login}127.0.0.1:${port}`;
   }
-}
-
-function toWaitOptions<T extends WaitOptions>(options: T | number): Partial<T> {
-  const given = typeof options === 'number' ? ({ timeoutMs: options } as T) : options;
-  if (given?.timeoutMs === undefined) return given;
-  // A caller who passes the time until a deadline may have missed it already.
-  const timeoutMs = Math.max(0, given.timeoutMs ?? waitMsDefault);
-  if (Number.isNaN(timeoutMs)) throw badOption('timeoutMs must be a number of milliseconds');
-  return { ...given, timeoutMs };
 }
 
 function hasQuorum(view: ClusterView): boolean {

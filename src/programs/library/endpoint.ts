@@ -1,6 +1,9 @@
 /** An address for one instance of an application, with faults of its own. The relay carries them out. */
 
+// biome-ignore-all lint/complexity/noArguments: a rest parameter for what is refused would show in the public types.
+
 import { badOption } from '../../core/base/index.ts';
+import { checkArgumentCount } from '../../core/control/index.ts';
 import { type CallRelay, timeoutMsMax } from '../../engines/cluster/index.ts';
 import type { LoseReplyOptions, LostReplies } from './lost-replies.ts';
 import { keepAliveDuring, placeOfCaller } from './open-clusters.ts';
@@ -31,9 +34,8 @@ export class Endpoint {
    * @throws {LetoError} LETO_CLUSTER_GONE
    * @example await endpoint.hang();
    */
-  hang(): Promise<void>;
-  hang(...extra: unknown[]): Promise<void> {
-    return this.#change('hang', extra);
+  hang(): Promise<void> {
+    return this.#change('hang', arguments);
   }
 
   /**
@@ -41,9 +43,8 @@ export class Endpoint {
    * @throws {LetoError} LETO_CLUSTER_GONE
    * @example await endpoint.cut();
    */
-  cut(): Promise<void>;
-  cut(...extra: unknown[]): Promise<void> {
-    return this.#change('cut', extra);
+  cut(): Promise<void> {
+    return this.#change('cut', arguments);
   }
 
   /**
@@ -51,10 +52,10 @@ export class Endpoint {
    * @throws {LetoError} LETO_BAD_OPTION, LETO_CLUSTER_GONE
    * @example await endpoint.delay(400);
    */
-  delay(ms: number): Promise<void>;
-  async delay(ms: number, ...extra: unknown[]): Promise<void> {
-    if (typeof ms !== 'number' || !(ms >= 0 && ms <= timeoutMsMax) || extra.length > 0)
-      throw badOption('delay() takes one number of milliseconds, as in delay(400)');
+  async delay(ms: number): Promise<void> {
+    checkArgumentCount('delay', arguments, 1);
+    if (typeof ms !== 'number' || !(ms >= 0 && ms <= timeoutMsMax))
+      throw badOption('delay() takes a number of milliseconds, as in delay(400)');
     await keepAliveDuring(() => this.#callRelay('delay', this.#port, ms));
   }
 
@@ -63,9 +64,8 @@ export class Endpoint {
    * @throws {LetoError} LETO_CLUSTER_GONE, LETO_PORT_TAKEN if another program took the port during a cut
    * @example await endpoint.heal();
    */
-  heal(): Promise<void>;
-  heal(...extra: unknown[]): Promise<void> {
-    return this.#change('heal', extra);
+  heal(): Promise<void> {
+    return this.#change('heal', arguments);
   }
 
   /**
@@ -74,13 +74,12 @@ export class Endpoint {
    * @example const lost = endpoint.loseNextReply({ command: 'set', key: 'lock' });
    */
   loseNextReply(options: LoseReplyOptions = {}): Promise<string[]> {
+    checkArgumentCount('loseNextReply', arguments, 1);
     return this.#lostReplies.arm(options, placeOfCaller(this.loseNextReply), this.#port);
   }
 
-  /** A test that passes a duration, as in `hang(500)`, would otherwise get another fault than it meant. */
-  async #change(method: 'hang' | 'cut' | 'heal', extra: readonly unknown[]): Promise<void> {
-    if (extra.length > 0)
-      throw badOption(`${method}() takes no arguments; an endpoint's faults last until heal()`);
+  async #change(method: 'hang' | 'cut' | 'heal', given: IArguments): Promise<void> {
+    checkArgumentCount(method, given, 0);
     await keepAliveDuring(() => this.#callRelay(method, this.#port));
   }
 }

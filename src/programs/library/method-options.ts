@@ -4,7 +4,7 @@ import { badOption, LetoError } from '../../core/base/index.ts';
 import { checkOptionNames, isOptionsObject, type Question } from '../../core/control/index.ts';
 import type { Board } from '../../engines/cluster/index.ts';
 
-const waitMsDefault = 30_000;
+export const waitMsDefault = 30_000;
 
 /**
  * Returns the options of a wait with its timeout filled in. `others` names the options that it has besides.

@@ -152,8 +152,10 @@ test('an operation that never settles fails its run, even if the scenario catche
   const error = await failureOf(
     explore(
       async (open, underFaults) => {
-        const redis = await open({ autoResendUnfulfilledCommands: false });
-        await underFaults(() => redis.get('a')).catch(() => {});
+        const redis = await open({ retryStrategy: () => null });
+        await underFaults(
+          () => new Promise((resolve) => redis.get('a').then(resolve, () => {})),
+        ).catch(() => {});
       },
       { faults: ['lost-request', 'hang'], hangMs: 2500, timeoutMs: 2000 },
     ),
