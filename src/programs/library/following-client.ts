@@ -10,7 +10,7 @@ import { badOption } from '../../core/base/index.ts';
 import { type FollowerMode, isSupported } from '../../core/control/index.ts';
 import { type Board, delay } from '../../engines/cluster/index.ts';
 import { type Command, effectOf, nameOf } from './command-effects.ts';
-import { closedMessage, leaderConnector, leaderStateOf } from './leader-connector.ts';
+import { closedMessage, leaderConnector, leaderStateOf, leave } from './leader-connector.ts';
 import {
   isReplyError,
   type QueuedCommand,
@@ -164,15 +164,17 @@ export class FollowingClients {
 
 /**
  * A write to a leader that is known to be lost would only become uncertain. This makes ioredis queue it for the next
- * connection instead. After a half-close, the replies that are on their way still arrive.
+ * connection instead.
  */
 function leaveLostLeader(client: Redis, command: Command, sessions: WriteSessions): void {
   const state = leaderStateOf(client.stream);
-  // ioredis writes a pipeline either completely or not at all.
-  const isMidPipeline = (command as { pipelineIndex?: number }).pipelineIndex;
-  if (state === 'running' || isMidPipeline || !client.options.enableOfflineQueue) return;
-  const mayResend = sessions.isAvailable && effectOf(command) !== 'unlogged';
-  if (state === 'gone' || !mayResend) client.stream.end();
+  const { pipelineIndex } = command as { pipelineIndex?: number };
+  // A pipeline must be written completely or not at all, so its first command decides.
+  if (state === 'running' || pipelineIndex || !client.options.enableOfflineQueue) return;
+  // A paused leader may go on, so it still gets a single command that could be resent.
+  const mayResend =
+    pipelineIndex === undefined && sessions.isAvailable && effectOf(command) !== 'unlogged';
+  if (state === 'gone' || !mayResend) leave(client.stream);
 }
 
 /** Returns a stream that ioredis takes for that of a pipeline, and so writes the bytes of a command to. */

@@ -16,6 +16,9 @@ import { keepAliveDuring } from './open-clusters.ts';
 /** How long `disconnect()` waits for a node to close the connection. A paused node never does. */
 const disconnectMsMax = 50;
 
+/** How long a connection that the client is leaving waits for its last replies. A node's own request timeout is 5 s. */
+const leaveMsMax = 6000;
+
 /** The error message by which ioredis, and libraries built on it, recognize a closed client. */
 export const closedMessage = 'Connection is closed.';
 
@@ -34,6 +37,13 @@ const leaderStates = new WeakMap<Socket, LeaderState>();
 /** The view tells of a fault before the method that injects it resolves, whereas the connection closes only later. */
 export function leaderStateOf(stream: Socket): LeaderState {
   return leaderStates.get(stream) ?? 'running';
+}
+
+/** Half-closes a connection. The node still answers all that it has received, which shows what has run. */
+export function leave(stream: Socket): void {
+  if (!stream.writable) return;
+  stream.end();
+  void delay(leaveMsMax).then(() => stream.destroy());
 }
 
 /** `port` is the port of the relay whose connections close when the leader changes. */

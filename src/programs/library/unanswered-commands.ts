@@ -7,6 +7,7 @@
 import type { Socket } from 'node:net';
 import { noLeaderText, notLeaderText, readonlyText } from '../../core/control/index.ts';
 import { type Command, type Effect, effectOf, isCall, nameOf } from './command-effects.ts';
+import { leave } from './leader-connector.ts';
 import { keepAlive } from './open-clusters.ts';
 import type { Tag, WriteSessions } from './write-sessions.ts';
 
@@ -218,8 +219,7 @@ export class UnansweredCommands {
     } else return;
     operation.isRefused = true;
     this.#isLeaving = true;
-    // After a half-close, the node still answers all that it has received, which shows what has run.
-    this.#stream().end();
+    leave(this.#stream());
   }
 
   /** After a refusal, holds back every answer but that of a write that has run, because the others will be resent. */

@@ -38,7 +38,9 @@ export class WriteSessions {
   }
 
   get isAvailable(): boolean {
-    return this.#permission === 'allowed' && !this.#hasOtherLogin;
+    return (
+      this.#permission === 'allowed' && !this.#hasOtherLogin && this.#busy.size < clientSessionsMax
+    );
   }
 
   get hasUsersTag(): boolean {
@@ -50,7 +52,7 @@ export class WriteSessions {
     const usersTag = this.#usersTag;
     this.#usersTag = null;
     if (usersTag) return usersTag;
-    if (!this.isAvailable || this.#busy.size === clientSessionsMax) return null;
+    if (!this.isAvailable) return null;
     const [id = `${librarySessionPrefix}${randomUUID()}`, serial = 0] =
       this.#idle.pop()?.args ?? [];
     const tag = { args: [id, Number(serial) + 1], isUsers: false };

@@ -116,8 +116,11 @@ async function sendDuring(
   const results = [];
   for (let n = 0; !isOver; n += 1) {
     const [[form, send], pauseMs] = sends.next().value ?? assert.fail('the plan has ended');
-    const replies = Object.entries(send(client, `${name}:${form}:${n}`)).map(
-      async ([key, reply]) => ({ key, reply: await reply.catch(({ message }) => message) }),
+    const replies = Object.entries<Promise<unknown>>(send(client, `${name}:${form}:${n}`)).map(
+      async ([key, reply]) => ({
+        key,
+        reply: await reply.then(Number, ({ message }: Error) => message),
+      }),
     );
     pending += 1;
     results.push(Promise.all(replies).finally(() => (pending -= 1)));
@@ -272,6 +275,7 @@ test('a user who may not use RAFT can write, and gets UNCERTAIN for a lost reply
 test('a blocked client that its user disconnects gets the error that libraries expect', async (t) => {
   const cluster = await startRaft(t, 1);
   const client = cluster.client();
+  // After a login by hand, the pop has no session, and so would otherwise be uncertain.
   await client.auth('default', 'any');
   const popped = client.blpop('nothing', 0);
   client.disconnect();
