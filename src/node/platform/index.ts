@@ -32,6 +32,7 @@ export {
 export { isOpenInProcess } from './is-open-in-process.ts';
 export { listen, startListening, whyPortIsTaken } from './listen.ts';
 export { connectLocally, fitsSocket, listenLocally } from './local-socket.ts';
+export { canConnectAt, connectAt } from './long-socket-path.ts';
 export { nativeBuildAdvice, nativePathLengthMax, nativeTarget } from './native-code.ts';
 export { packageFile } from './package-file.ts';
 export { packageVersion } from './package-version.ts';
