@@ -1,7 +1,7 @@
 /** How the library starts, shares and ends a cluster, and when it keeps the process alive. The engine is a fake. */
 
 import assert from 'node:assert/strict';
-import { mkdtempSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
@@ -114,7 +114,9 @@ test('a name that another process has fails the start if this run cannot have a 
   setVariable(t, 'LETO_CLUSTER_HOME', temporaryFolder(t, 'h'));
   const server = await ControlServer.claim('a', () => {});
   atEnd(t, () => server.release(false));
-  setVariable(t, 'TMPDIR', mkdtempSync(join(temporaryFolder(t), 'x'.repeat(100))));
+  const long = join(temporaryFolder(t), 'x'.repeat(100));
+  mkdirSync(long);
+  setVariable(t, 'TMPDIR', long);
   const inner = nextCluster(t, { ...clusterView(), cluster: 'a' });
   await assert.rejects(endWithTest(t, startCluster({ name: 'a' })), {
     code: 'LETO_CLUSTER_RUNNING',
