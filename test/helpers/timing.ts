@@ -1,5 +1,5 @@
 /**
- * The timing of test clusters, as recommended in docs/guides/test-suites.md. A busy machine can
+ * The timing of test clusters, as in the preset `managed-redis`. A busy machine can
  * stall a leader for longer than the election timeout of `up`, and a test would then have to retry
  * the rejected commands. Only tests of elections and timeouts, and tests that wait for many of
  * them, use other timing.

@@ -44,7 +44,8 @@ export { sourceBytesMax } from '../../src/core/lua/load-library.ts';
 export { nativeDepthMax, turnoverMax } from '../../src/core/lua/meter.ts';
 export { membersMax } from '../../src/core/raft/index.ts';
 export { defaultReplicaOptions } from '../../src/core/replica/index.ts';
-export { primaryWaitMsMax } from '../../src/engines/cluster/primary/relay-server.ts';
+export { recordedCommandsMax } from '../../src/engines/cluster/primary/command-watch.ts';
+export { endpointsMax, primaryWaitMsMax } from '../../src/engines/cluster/primary/relay-server.ts';
 export { recordingLimits } from '../../src/engines/recording/format.ts';
 export { recordingInMemoryBytesMax } from '../../src/engines/recording/index.ts';
 export {

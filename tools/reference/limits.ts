@@ -56,6 +56,16 @@ const cluster: readonly Row[] = [
     `${closed} With \`keepConnections\`, it goes to a paused leader instead.`,
   ],
   [
+    'Addresses of a cluster, with its endpoints',
+    count(limits.endpointsMax),
+    '`endpoint()` is refused.',
+  ],
+  [
+    'Commands in one operation of `explore()`',
+    count(limits.recordedCommandsMax),
+    'The exploration is refused.',
+  ],
+  [
     'Extra wait for an election, before a read on a kept connection fails',
     `the longest election timeout plus ${time(limits.electionGraceMs)}`,
     'Reads are answered `READONLY` until the node finds a leader.',

@@ -7,6 +7,8 @@ import { isDescriptorShortage, readDescriptorsMax } from '../../node/platform/in
 const processDescriptors = 25;
 /** Estimated descriptors per node: its thread's event loop, its data files and its listening sockets. */
 const nodeDescriptors = 15;
+/** Estimated for the relay: its thread's event loop and ports, and the sockets of the first clients that pass it. */
+const relayDescriptors = 25;
 /** The fraction of the open-file limit at which nodes start to refuse clients (see node/server/sockets/descriptors.ts). */
 const shareMax = 3 / 4;
 const descriptorsAdvised = 4096;
@@ -16,10 +18,18 @@ const ampleDescriptors = 1024;
 const descriptorsPerFlushingThread = 100;
 
 /** @throws {LetoError} LETO_DATA_UNWRITABLE if the limit on open files is too low for this many nodes */
-export function checkDescriptors(nodes: number, transport: ClusterPlan['transport']): void {
+export function checkDescriptors(
+  nodes: number,
+  transport: ClusterPlan['transport'],
+  hasRelay = false,
+): void {
   // Each node dials every other one, and both ends are in this process.
   const links = transport === 'tcp' ? 2 * nodes * (nodes - 1) : 0;
-  if (processDescriptors + nodes * nodeDescriptors + links >= shareMax * readDescriptorsMax())
+  const relay = hasRelay ? relayDescriptors : 0;
+  if (
+    processDescriptors + nodes * nodeDescriptors + links + relay >=
+    shareMax * readDescriptorsMax()
+  )
     throw tooFewDescriptors(nodes);
 }
 

@@ -65,7 +65,7 @@ export async function startSupervisor(plan: ClusterPlan, threads: Threads): Prom
   });
   let supervisor: Supervisor | null = null;
   try {
-    checkDescriptors(folder.ids.length, plan.transport);
+    checkDescriptors(folder.ids.length, plan.transport, plan.primaryPort !== null);
     supervisor = new Supervisor(plan, folder, threads);
     await Promise.all([supervisor.start(), deleteAbandonedFolders()]);
     return supervisor;

@@ -258,20 +258,20 @@ export class Cluster extends ClusterVerbs {
   }
 
   /**
-   * Returns a client that follows the leader through every failover, in every `follower` mode, and keeps its commands
-   * in order. It uses the ioredis installed in your project, passes `options` on to it, and ends with the cluster.
-   * It resends commands that a dead leader did not answer, so an INCR may be applied twice.
+   * Returns a client for the test's own commands. It follows the leader through every failover, in every `follower`
+   * mode, and keeps its commands in order. It uses the ioredis installed in your project, passes `options` on to it, and
+   * ends with the cluster. Give your application `primaryUrl` instead, because this client hides the faults.
+   *
+   * It never applies a write twice. If a connection closes before the reply, it resends the write in a Raft session. It
+   * rejects with `UNCERTAIN` where it has no session: on the engine `sentinel`, for PUBLISH, beyond 16 writes in flight,
+   * and for an ACL user that may not run RAFT.
    *
    * A custom `retryStrategy` and the option `enableAutoPipelining` do not work under fake timers.
    * `enableAutoPipelining` also lets a transaction overtake commands that you sent earlier.
    *
    * If a library takes ioredis options instead of a client, pass it `cluster.client().options`. The client that the
-   * library creates also follows the leader, but it is a plain ioredis client. In a failover, it may reorder commands,
-   * forget a `WATCH` or break a transaction. It also does not keep the process alive.
-   *
-   * If the library reads only `host` and `port` from those options, start the cluster with `primaryPort: 0`, so that
-   * the options name a port that follows the leader. Otherwise, the library keeps connecting to the node that was the leader when it
-   * read the options.
+   * library creates also follows the leader, but it is a plain ioredis client. In a failover, it may repeat a write, reorder
+   * commands, forget a `WATCH` or break a transaction. It also does not keep the process alive.
    * @throws {LetoError} LETO_BAD_OPTION when ioredis is not installed, or an option names an address
    * @example await cluster.client({ keyPrefix: 'shop:' }).set('greeting', 'hello');
    */

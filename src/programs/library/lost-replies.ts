@@ -12,7 +12,7 @@ import {
 } from '../../engines/cluster/index.ts';
 import { MissedFaults } from './missed-faults.ts';
 import { awaitBeforeExit, failAtExit, keepAliveDuring } from './open-clusters.ts';
-import { optionComplaint } from './option-checks.ts';
+import { optionComplaint, optionsObject } from './option-checks.ts';
 
 /** Which command loses its reply. It must fit all the options that you give. */
 export interface LoseReplyOptions {
@@ -47,7 +47,7 @@ const checks = {
   key: v.optional(v.string('a string')),
   consumer: v.optional(v.boolean('true or false')),
 };
-const schema = v.strictObject(checks, 'an object');
+const schema = v.pipe(optionsObject, v.strictObject(checks));
 
 /** @throws {LetoError} LETO_BAD_OPTION */
 function toAim(options: LoseReplyOptions): Aim {

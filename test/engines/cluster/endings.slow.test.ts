@@ -127,7 +127,7 @@ test('a former leader answers what it has received before a kept connection to i
     socket.resume().once('end', () => socket.end('+OK\r\n'));
   });
   const respPort = await listen(endWithTest(t, server), anyPort);
-  const kept = new KeptConnections(endWithTest(t, new Board(clusterView())), null);
+  const kept = new KeptConnections(endWithTest(t, new Board(clusterView())), null, null);
   const socket = endWithTest(t, kept.connect(nodeView('n2', { host: anyPort.host, respPort })));
   await once(socket, 'connect');
   let received = '';

@@ -71,19 +71,20 @@ test('a cluster starts only if it needs less than three quarters of the limit on
   const setLimit = (limit: number) => setEnvironmentData('leto-cluster descriptorsMax', limit);
   const real = readDescriptorsMax();
   atEnd(t, () => setLimit(real));
-  // The process needs 25, each node 15, and each ordered pair of nodes 2 with TCP.
-  for (const [nodes, transport, need] of [
-    [3, 'message-port', 70],
-    [9, 'tcp', 304],
+  // The process needs 25, each node 15, and each ordered pair of nodes 2 with TCP. The relay needs 25.
+  for (const [nodes, transport, hasRelay, need] of [
+    [3, 'message-port', false, 70],
+    [3, 'message-port', true, 95],
+    [9, 'tcp', false, 304],
   ] as const) {
     const limit = Math.floor(need / 0.75);
     setLimit(limit);
     assert.throws(
-      () => checkDescriptors(nodes, transport),
+      () => checkDescriptors(nodes, transport, hasRelay),
       new RegExp(`${nodes} nodes: .* only ${limit} files.* -n 4096`),
     );
     setLimit(limit + 1);
-    checkDescriptors(nodes, transport);
+    checkDescriptors(nodes, transport, hasRelay);
   }
   setLimit(1023);
   assert.equal(flushingThreadsMax(), 1);

@@ -162,12 +162,8 @@ test('an endpoint stays on a demoted primary as the primary port does, and ends 
   await cluster.transfer();
   await assert.rejects(client.set('a', 1), /READONLY/);
   assert.equal(await open(t, endpoint).set('a', 1), 'OK');
-  for (const wrong of [
-    () => (endpoint.hang as (ms: number) => Promise<void>)(500),
-    () => (cluster.endpoint as (options: object) => Promise<unknown>)({ port: 1 }),
-    ...[-1, Number.NaN, '5', undefined].map((ms) => () => endpoint.delay(ms as number)),
-  ])
-    await assert.rejects(wrong, { code: 'LETO_BAD_OPTION' });
+  for (const ms of [-1, Number.NaN, '5', undefined])
+    await assert.rejects(endpoint.delay(ms as number), { code: 'LETO_BAD_OPTION' });
   await cluster.close();
   await until(() => client.status !== 'ready');
   await assert.rejects(endpoint.cut(), { code: 'LETO_CLUSTER_GONE' });

@@ -242,23 +242,20 @@ test('a client() that does not resend fails when its reply is lost, and client()
   );
 });
 
-test('loseNextReply() rejects if the cluster is reset or closed before it has hit', async (t) => {
-  const warnings = catchWarnings(t);
+test('reset() and close() fail if a reply has not been lost, and so does its promise', async (t) => {
   const cluster = await endWithTest(t, startCluster({ nodes: 1 }));
+  const missed = (message: RegExp) => ({ code: 'LETO_FAULT_MISSED', message });
   const unused = cluster.loseNextReply({ command: ['del', 'unlink'], key: 'a' });
-  await cluster.reset();
-  await assert.rejects(unused, {
-    code: 'LETO_NODE_STATE',
-    message: /no del or unlink on the key "a" .* was reset$/,
-  });
-  const last = cluster.loseNextReply({});
-  await cluster.close();
-  await assert.rejects(last, {
-    code: 'LETO_CLUSTER_GONE',
-    message: /no command took effect before the cluster was closed$/,
-  });
-  await assert.rejects(cluster.loseNextReply({}), { code: 'LETO_CLUSTER_GONE' });
-  assert.match(String(warnings[0]), /at .*library\.test.* lost no reply before/);
+  for (const end of [cluster.reset(), unused])
+    await assert.rejects(
+      end,
+      missed(/at .*library\.test.* no del or unlink on the key "a" .* was reset$/),
+    );
+  cluster.loseNextReply({});
+  await assert.rejects(
+    cluster.close(),
+    missed(/no command took effect before the cluster was closed$/),
+  );
 });
 
 test('client() and reset() use the TLS settings of the cluster, whatever host its certificate names', async (t) => {

@@ -35,6 +35,7 @@ if (end === 'fails') {
     client.once('connect', () => client.stream.destroy());
     process.stdout.write(await client.set('a', 'b'));
   }
+  if (end === 'misses its fault') cluster.loseNextReply({ command: 'incr' });
   if (end === 'listens') {
     const stop = cluster.watch((change) => {
       if (!isKill(change)) return;

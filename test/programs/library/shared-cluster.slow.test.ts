@@ -102,7 +102,7 @@ test('loseNextReply() drops a reply from a cluster in another process when calle
     assert.deepEqual(await lost, ['incr', 'count']);
   }
   cluster.loseNextReply();
-  await cluster.close();
+  await assert.rejects(cluster.close(), { code: 'LETO_FAULT_MISSED' });
   assert.equal(await redis.incr('later'), 1);
 });
 
@@ -305,13 +305,9 @@ test('a reset() that times out names the node and the reason', async (t) => {
   await cluster.waitForReady();
 });
 
-test('a second cluster with the same name in one process starts with a warning, and connectCluster refuses the name until it closes', async (t) => {
+test('a second cluster with the same name in one process is refused, and the name stays with the first', async (t) => {
   const first = await start(t, { nodes: 1 });
-  const [[warning], second] = await Promise.all([once(process, 'warning'), start(t, { nodes: 1 })]);
-  assert.match(warning.message, /as shared: another cluster has that name/);
-  assert.equal(await second.client().ping(), 'PONG');
-  await assert.rejects(connect(t), { message: /two clusters as shared; give each its own name/ });
-  await second.close();
+  await assert.rejects(start(t, { nodes: 1 }), { code: 'LETO_CLUSTER_RUNNING' });
   assert.equal((await connect(t)).url, first.url);
 });
 

@@ -107,17 +107,6 @@ test('a wait excludes a leader by any form of its name, and refuses an async pre
   await assert.rejects(cluster.waitFor((async () => false) as never), /returned a promise/);
 });
 
-test('waitForLeader rejects a `not` that is not one node', async () => {
-  const { cluster } = libraryOn();
-  for (const not of [undefined, 'N2', 'n9', { id: 'n2' }])
-    assert.equal((await cluster.waitForLeader({ not } as object)).id, 'n1');
-  for (const not of ['leader', '', null, ['n1'], { nodes: ['n1'] }, cluster.leader()])
-    await assert.rejects(cluster.waitForLeader({ not } as object), {
-      code: 'LETO_BAD_OPTION',
-      message: /^not must be one node or its id/,
-    });
-});
-
 test('the status of a cluster or a node includes what the nodes have not reported yet', (t) => {
   const { cluster, board } = libraryOn();
   let term = 7;

@@ -7,8 +7,10 @@ import { endWithTest, fileScope } from '../../helpers/resources.ts';
 
 const scope = fileScope();
 let cluster: library.Cluster;
+let endpoint: library.Endpoint;
 before(async () => {
   cluster = await endWithTest(scope, library.startCluster());
+  endpoint = await cluster.endpoint();
 });
 
 const code = 'LETO_BAD_OPTION';
@@ -42,6 +44,8 @@ const clusterCalls: Record<string, readonly unknown[]> = {
   align: [],
   leader: [options],
   node: ['n2'],
+  endpoint: [],
+  explore: [nothing, options],
   loseNextReply: [options],
   // Only the user's version of ioredis knows the names of these options.
   client: [{}],
@@ -72,6 +76,14 @@ const nodeCalls: typeof clusterCalls = {
   resume: [],
 };
 
+const endpointCalls: typeof clusterCalls = {
+  hang: [],
+  cut: [],
+  delay: [1],
+  heal: [],
+  loseNextReply: [options],
+};
+
 const functionCalls: typeof clusterCalls = { startCluster: [options], connectCluster: [options] };
 
 function methodsOf(object: object): string[] {
@@ -99,6 +111,7 @@ function assertUntouched(): void {
 for (const [subject, find, calls] of [
   ['cluster', () => cluster, clusterCalls],
   ['node', () => cluster.node('n2'), nodeCalls],
+  ['endpoint', () => endpoint, endpointCalls],
   ['library', () => library, functionCalls],
 ] as const) {
   test(`the table has every public method of the ${subject}`, () => {

@@ -11,7 +11,7 @@ import {
   servingLeaderOf,
   type TlsSettings,
 } from '../../../core/control/index.ts';
-import { fitsSocket } from '../../../node/platform/index.ts';
+import { canConnectAt, connectAt } from '../../../node/platform/index.ts';
 import { toTlsDialOptions } from '../../../node/transport/index.ts';
 import type { Board } from '../watch/board.ts';
 
@@ -41,10 +41,9 @@ function isReplaced(view: ClusterView, leader: NodeView): boolean {
 
 /** Opens a connection that does not keep the process alive. */
 export function connectToNode(view: ClusterView, node: NodeView, takesShortcut: boolean): Socket {
-  const path = takesShortcut ? shortcutTo(view, node) : null;
-  return connect(
-    path ? { path } : { host: node.host, port: node.respPort ?? 0, noDelay: true },
-  ).unref();
+  if (takesShortcut && hasShortcut(view, node))
+    return connectAt(join(node.dataDir, redisSocketName)).unref();
+  return connect({ host: node.host, port: node.respPort ?? 0, noDelay: true }).unref();
 }
 
 export function secure(socket: Socket, tls: TlsSettings | null): Socket {
@@ -87,12 +86,11 @@ export function connectToLeader(
 }
 
 /**
- * Returns the Unix socket of a real Redis server, or null. Its TCP port is only a relay to that socket, which exists to
- * cut the links between nodes, and no fault cuts a client. `client()` stays on TCP, because programs read its ports.
+ * True if the Unix socket of a real Redis server can be reached. Its TCP port is only a relay to that socket, which exists to
+ * cut the links between nodes, and no fault cuts a client.
  */
-export function shortcutTo(view: ClusterView, { dataDir }: NodeView): string | null {
-  const path = join(dataDir, redisSocketName);
-  return !isSupported(view, 'raft') && fitsSocket(path) ? path : null;
+export function hasShortcut(view: ClusterView, { dataDir }: NodeView): boolean {
+  return !isSupported(view, 'raft') && canConnectAt(join(dataDir, redisSocketName));
 }
 
 /** Waits without keeping the process alive. */

@@ -17,7 +17,7 @@ import { threadOptions } from '../threads/node-options.ts';
 import { PendingRequests } from '../threads/pending-requests.ts';
 import type { Threads } from '../threads/threads.ts';
 import type { Board } from '../watch/board.ts';
-import { shortcutTo } from './leader-connection.ts';
+import { hasShortcut } from './leader-connection.ts';
 import type { FromRelay, OpenedRelay, RelayOrder, ToRelay } from './relay-messages.ts';
 
 export class Relay {
@@ -58,7 +58,7 @@ export class Relay {
     if (
       keepConnections &&
       !isSupported(view, 'raft') &&
-      !view.nodes.every((node) => shortcutTo(view, node))
+      !view.nodes.every((node) => hasShortcut(view, node))
     )
       throw badOption(
         'the path of the temporary folder is too long for --keep-connections on real Redis; set TMPDIR to a shorter one',

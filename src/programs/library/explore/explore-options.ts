@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { badOption } from '../../../core/base/index.ts';
-import { optionComplaint } from '../option-checks.ts';
+import { optionComplaint, optionsObject } from '../option-checks.ts';
 import { type FaultName, faultNames, parseTarget } from './plan.ts';
 
 /** The options of `cluster.explore`. */
@@ -23,7 +23,7 @@ export interface ExploreOptions {
 
 export type ExploreSettings = ReturnType<typeof toExploreSettings>;
 
-export const exploreDefaults = { outageMs: 200, hangMs: 200, timeoutMs: 10_000, maxRuns: 500 };
+const exploreDefaults = { outageMs: 200, hangMs: 200, timeoutMs: 10_000, maxRuns: 500 };
 const durationMsMax = 3_600_000;
 
 const duration = `a number of milliseconds up to ${durationMsMax}`;
@@ -47,7 +47,7 @@ const checks = {
   ),
   only: v.optional(v.string('a string')),
 };
-const schema = v.strictObject(checks, 'an object');
+const schema = v.pipe(optionsObject, v.strictObject(checks));
 
 /** @throws {LetoError} LETO_BAD_OPTION */
 export function toExploreSettings(options: ExploreOptions) {

@@ -39,7 +39,7 @@ export interface RunOutcome {
 }
 
 /** The scenario's steps before and after its operation each have this much more time than the operation. */
-export const scenarioExtraMs = 30_000;
+const scenarioExtraMs = 30_000;
 /** About how long the nodes take to start again. That time is part of an outage. */
 const restartMs = 200;
 
