@@ -101,3 +101,13 @@ export async function failoverSection(settings: PeerSettings): Promise<string> {
     ["`failover: 'fast'`", figure('gapMs', [...fast, ...peers])],
   ]);
 }
+
+/** No peer can do this, and a baseline may lack it. */
+export async function exploreSection(settings: PeerSettings): Promise<string> {
+  const jobs = [jobOfPeer(thisBuild.name, { task: 'explore', system: 'fast' })];
+  const figure = await runJobs(jobs, { ...settings, rounds: settings.rounds ?? 3 });
+  return comparison('`explore()` of ten commands', namesOf(jobs), [
+    ['Time, ms', figure('exploreMs', jobs)],
+    ['Runs', figure('runs', jobs)],
+  ]);
+}

@@ -21,10 +21,11 @@ export interface FreshJob {
   readonly port: number;
 }
 
-const tasks = { start, floor, test, failover };
+const tasks = { start, floor, test, failover, explore };
 const job: FreshJob = JSON.parse(process.argv[2] ?? '');
 const writesBeforeKill = 100;
 const writesAfterKill = 20;
+const exploredCommands = 10;
 
 function importLibrary(): Promise<typeof Library> {
   return import(job.libraryUrl);
@@ -123,6 +124,22 @@ async function failover(): Promise<object> {
   await killing;
   await store.close();
   return { gapMs };
+}
+
+/** The cluster, the exploration and the client all have their default options. */
+async function explore(): Promise<object> {
+  const { Redis } = await import('ioredis');
+  await using cluster = await (await importLibrary()).startCluster();
+  const beganMs = performance.now();
+  const { runs } = await cluster.explore(async ({ url, underFaults }) => {
+    using clients = new DisposableStack();
+    const redis = clients.adopt(new Redis(url), (client) => client.disconnect());
+    await redis.on('error', () => {}).ping();
+    await underFaults(async () => {
+      for (let at = 0; at < exploredCommands; at += 1) await redis.set(`key:${at}`, at);
+    });
+  });
+  return { exploreMs: performance.now() - beganMs, runs };
 }
 
 process.stdout.write(JSON.stringify(await tasks[job.task]()));

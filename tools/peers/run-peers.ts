@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { availableParallelism, cpus, loadavg, machine, tmpdir, totalmem, type } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { checkHarmless } from '../../src/programs/check/index.ts';
-import { failoverSection, startSection, testSection } from './fresh-sections.ts';
+import { exploreSection, failoverSection, startSection, testSection } from './fresh-sections.ts';
 import { jobSection } from './job-section.ts';
 import { labSection } from './lab-section.ts';
 import { firstSection, restartSection, throughputSection, valueSection } from './load-sections.ts';
@@ -18,6 +18,7 @@ const sections = {
   start: ['Start', startSection],
   test: ['A whole test', testSection],
   failover: ['Failover', failoverSection],
+  explore: ['An exploration', exploreSection],
   lab: ['The lab', labSection],
   first: ['The first commands', firstSection],
   throughput: ['Throughput', throughputSection],

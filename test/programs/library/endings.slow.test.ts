@@ -46,6 +46,12 @@ test('a program that never closes its cluster still exits, and a warning names t
   assert.deepEqual(readdirSync(clusters), []);
 });
 
+test('a program that neither awaits a fault that misses nor closes its cluster fails when it exits', async (t) => {
+  const { code, stderr } = await run(t, 'misses its fault');
+  assert.equal(code, 1);
+  assert.match(stderr, /loseNextReply\(\) at \S+program\.ts:\d+:\d+ lost no reply/);
+});
+
 test('a client whose handshake was interrupted does not keep the process alive', async (t) => {
   const { code, stdout } = await run(t, 'reconnects');
   assert.deepEqual({ code, stdout }, { code: 0, stdout: 'OK' });

@@ -10,7 +10,6 @@ import { clusterPorts } from '../../helpers/ports.ts';
 import { endWithTest, fileScope, temporaryFolder } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
 import { selfSigned } from '../../node/transport/self-signed.ts';
-import { catchWarnings } from './warnings.ts';
 
 const scope = fileScope();
 let cluster: Cluster;
