@@ -78,10 +78,10 @@ for (const engine of ['raft', 'sentinel'] as const)
       `Connection ${done} 1`,
       `Connection ${done + 1} 1`,
       `READONLY ${done} 0`,
-      `Connection ${done} 0`,
       'done 2 1',
     ];
-    assert.deepEqual(seen, ['done 2 1', ...ofCommand(0), ...ofCommand(1)]);
+    const outages = ['Connection 0 0', 'Connection 1 0'];
+    assert.deepEqual(seen, ['done 2 1', ...ofCommand(0), ...ofCommand(1), ...outages]);
     assert.deepEqual(result, { runs: 11, skipped: [] });
   });
 

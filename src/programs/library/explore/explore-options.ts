@@ -9,9 +9,9 @@ import { type FaultName, faultNames, parseTarget } from './plan.ts';
 export interface ExploreOptions {
   /** The faults to try at each command. The default is all five. */
   readonly faults?: readonly FaultName[];
-  /** The shortest time for which an outage lasts, in milliseconds. The default is 200. */
+  /** The shortest time for which an outage lasts, in milliseconds. The default is 250. */
   readonly outageMs?: number;
-  /** How long a hang lasts, in milliseconds. The default is 200. Raise it above your application's timeouts to test them. */
+  /** How long a hang lasts, in milliseconds. The default is 100. Raise it above your application's timeouts to test them. */
   readonly hangMs?: number;
   /** How long the operation may take after its fault has ended, in milliseconds. The default is 10,000. */
   readonly timeoutMs?: number;
@@ -23,7 +23,8 @@ export interface ExploreOptions {
 
 export type ExploreSettings = ReturnType<typeof toExploreSettings>;
 
-const exploreDefaults = { outageMs: 200, hangMs: 200, timeoutMs: 10_000, maxRuns: 500 };
+/** The outage is just long enough to refuse the first reconnect of ioredis and of node-redis. */
+const exploreDefaults = { outageMs: 250, hangMs: 100, timeoutMs: 10_000, maxRuns: 500 };
 const durationMsMax = 3_600_000;
 
 const duration = `a number of milliseconds up to ${durationMsMax}`;

@@ -50,12 +50,14 @@ export class Plan {
     this.#commands = commands;
     this.#patterns = commands.map(({ text }) => text);
     const polls = new Map<string, number>();
-    this.runs = commands.flatMap((command, at) => {
+    const runs = commands.flatMap((command, at) => {
       if (isPoll(command)) polls.set(command.text, (polls.get(command.text) ?? 0) + 1);
       else polls.clear();
       if ((polls.get(command.text) ?? 0) > pollsMax) return [];
       return faults.filter((fault) => canHit(fault, command)).map((fault) => ({ fault, at }));
     });
+    // Restarted nodes are slow until V8 has compiled their code again.
+    this.runs = runs.sort((a, b) => Number(a.fault === 'outage') - Number(b.fault === 'outage'));
   }
 
   targetOf({ fault, at }: PlannedRun): Target {

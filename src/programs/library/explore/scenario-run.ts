@@ -165,7 +165,7 @@ export class ScenarioRun {
     const { hangMs, outageMs } = this.#settings;
     const wait = (ms: number) => sleep(Math.max(0, ms), undefined, { signal: this.#signal });
     if (fault === 'hang') await wait(hangMs);
-    if (fault === 'demotion') await verbs.transfer();
+    if (fault === 'demotion') await verbs.transfer().then(waitForReady);
     if (fault === 'outage') {
       const endMs = performance.now() + outageMs;
       await verbs.kill('all');
@@ -173,8 +173,8 @@ export class ScenarioRun {
       await verbs.restart('all');
       await wait(endMs - performance.now());
     }
-    await waitForReady();
     await callRelay('heal', this.#port);
+    await waitForReady();
   }
 
   /** Runs a step of the library's own. Its error ends the exploration, whatever the scenario makes of it. */
