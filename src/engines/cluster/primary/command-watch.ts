@@ -48,11 +48,12 @@ interface WatchedAddress {
 /** Later commands are not recorded. */
 export const recordedCommandsMax = 10_000;
 /** A client that sends nothing for this long has finished what it was doing. */
-const quietMs = 8;
+const quietMs = 5;
 /** A client that polls is never quiet, so after this long it is enough that all commands are answered. */
 const pollingMsMax = 50;
 const answersMsMax = 2000;
 const checkIntervalMs = 2;
+const handshake = /^(AUTH|HELLO|SELECT|CLIENT|INFO)\b/;
 
 export class CommandWatch {
   readonly #address: WatchedAddress;
@@ -64,6 +65,7 @@ export class CommandWatch {
   #phase: 'before' | 'recording' | 'hit' | 'after' = 'before';
   #trap: Trap | null = null;
   #fitCount = 0;
+  #isConnecting = true;
   #activeAtMs = performance.now();
 
   constructor(address: WatchedAddress) {
@@ -75,9 +77,15 @@ export class CommandWatch {
     return this.#hit.promise;
   }
 
-  /** First waits for what the application's set-up still sends, so that each run records the same commands. */
-  async begin(trap: Trap | null): Promise<void> {
+  /** Waits until the endpoint is quiet, and tells whether a handshake has gone on since the last call. */
+  async isConnecting(): Promise<boolean> {
     await this.untilQuiet();
+    const isConnecting = this.#isConnecting;
+    this.#isConnecting = false;
+    return isConnecting;
+  }
+
+  begin(trap: Trap | null): void {
     this.#trap = trap;
     this.#phase = 'recording';
     for (const command of this.#unanswered.keys()) {
@@ -113,7 +121,7 @@ export class CommandWatch {
     const splitter = new CommandSplitter(this.#address.port);
     const own = new Set<SeenCommand>();
     let isOpen = true;
-    this.#activeAtMs = performance.now();
+    this.#isConnecting = true;
     return {
       split: (chunk) =>
         Iterator.from(isOpen ? splitter.split(chunk) : []).map(({ bytes, command }) =>
@@ -129,6 +137,7 @@ export class CommandWatch {
   #see({ text, mayBlock }: SplitCommand, bytes: Buffer, own: Set<SeenCommand>): Piece {
     const command: SeenCommand = { text, wasWaiting: false, reply: 'none' };
     this.#activeAtMs = performance.now();
+    this.#isConnecting ||= handshake.test(text);
     this.#record(command);
     const action = this.#trap?.action;
     if (action !== 'lost-reply' && this.#springs(command)) {

@@ -55,8 +55,12 @@ export class RelaySession {
     await this.#endpoint(port).heal();
   }
 
-  beginRecording(port: number, trap: Trap | null): Promise<void> {
-    return this.#watch(port).begin(trap);
+  isConnecting(port: number): Promise<boolean> {
+    return this.#watch(port).isConnecting();
+  }
+
+  beginRecording(port: number, trap: Trap | null): void {
+    this.#watch(port).begin(trap);
   }
 
   untilHit(port: number): Promise<string | null> {

@@ -42,6 +42,7 @@ export interface RunOutcome {
 const scenarioExtraMs = 30_000;
 /** About how long the nodes take to start again. That time is part of an outage. */
 const restartMs = 200;
+const handshakeRoundsMax = 10;
 
 export class ScenarioRun {
   readonly #cluster: ExploredCluster;
@@ -118,9 +119,7 @@ export class ScenarioRun {
       this.#refuse('a scenario may call underFaults() only once; put all steps into one operation');
     clearTimeout(this.#timer);
     const { callRelay } = this.#cluster;
-    await this.#step(() =>
-      callRelay('beginRecording', this.#port, this.#target && toTrap(this.#target)),
-    );
+    await this.#step(() => this.#beginRecording());
     const settled = await this.#settle(operation);
     const recording = await this.#step(() =>
       callRelay('endRecording', this.#port, settled ? this.#lingerMs : 0),
@@ -132,6 +131,17 @@ export class ScenarioRun {
     if (settled) return settled;
     const message = `the operation has not settled within ${this.#settings.timeoutMs / 1000} s; if it needs longer, raise timeoutMs`;
     throw this.#fail(new LetoError('LETO_TIMED_OUT', message));
+  }
+
+  /**
+   * First lets the application finish its handshakes, so that each run records the same commands. The relay cannot wait for
+   * that alone, because an application in this thread is also silent while the thread is busy.
+   */
+  async #beginRecording(): Promise<void> {
+    const { callRelay } = this.#cluster;
+    for (let round = 0; round < handshakeRoundsMax; round += 1)
+      if (!(await callRelay('isConnecting', this.#port))) break;
+    await callRelay('beginRecording', this.#port, this.#target && toTrap(this.#target));
   }
 
   /** Runs the operation beside its fault. Resolves with null if it does not settle. The fault's time does not count. */
