@@ -177,7 +177,7 @@ export {
   raftPortOffset,
   usualMasterName,
 } from './setup/options.ts';
-export { type PresetName, presetNames } from './setup/presets.ts';
+export { presetNames } from './setup/presets.ts';
 export { type ClockMemory, ClusterClock } from './shared/cluster-clock.ts';
 export { ClusterCounters, type CountersMemory } from './shared/cluster-counters.ts';
 export { ClusterRows, type RowsMemory } from './shared/cluster-rows.ts';

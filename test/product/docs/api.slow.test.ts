@@ -16,11 +16,12 @@ const neverFail = /\.(close|\[asyncDispose\])$/;
 /** Declares the variables that the examples use without defining them. */
 const surroundings = `
 import { createWorld, foldTelemetry, isReady, leaderOf, replayWorld, type ClusterView, type World } from 'leto-cluster/world';
-import { connectCluster, startCluster, type Cluster, type ClusterNode } from 'leto-cluster';
+import { connectCluster, startCluster, type Cluster, type ClusterNode, type Endpoint } from 'leto-cluster';
+import { Redis } from 'ioredis';
 import { newMemoryDisk, nodeId, Raft, type Entry, type LogIndex, type MemoryDisk, type Message, type NodeId, type Persist, type RaftOptions, type Ready } from 'leto-cluster/raft';
 import { findCommand, machineOn, Replica, type ClockMark, type CommandSpec, type ReplicaOptions, type StateMachine } from 'leto-cluster/replica';
 import { checkLab, replayLab } from 'leto-cluster/lab';
-declare const cluster: Cluster, node: ClusterNode, old: ClusterNode, world: World, before: ClusterView;
+declare const cluster: Cluster, endpoint: Endpoint, node: ClusterNode, old: ClusterNode, world: World, before: ClusterView;
 declare const t: { after(end: () => Promise<void>): void };
 declare const raft: Raft, disk: MemoryDisk, options: RaftOptions & ReplicaOptions, ready: Ready, persist: Persist;
 declare const entry: Entry, from: LogIndex, message: Message, ids: readonly NodeId[], nowMs: number, command: object;

@@ -18,11 +18,11 @@ import { endWithTest, fileScope } from '../../helpers/resources.ts';
 const scope = fileScope();
 
 const starts = {
-  raft: () => startCluster(),
-  sentinel: () => startCluster({ engine: 'sentinel', nodes: 1 }),
+  raft: () => endWithTest(scope, startCluster()),
+  sentinel: () => endWithTest(scope, startCluster({ engine: 'sentinel', nodes: 1 })),
   connectCluster: async () => {
     await endWithTest(scope, startCluster({ name: 'endpoints', nodes: 1 }));
-    return connectCluster({ name: 'endpoints' });
+    return endWithTest(scope, connectCluster({ name: 'endpoints' }));
   },
 };
 const clusters = new Map<string, Promise<Cluster>>();
@@ -45,7 +45,7 @@ const dial = (t: TestContext, { url }: Endpoint) =>
 function check(title: string, run: (stage: Stage) => Promise<void>): void {
   for (const [way, start] of Object.entries(starts))
     test(`${title} (${way})`, { skip: way === 'sentinel' && skip }, async (t) => {
-      const cluster = await clusters.getOrInsertComputed(way, () => endWithTest(scope, start()));
+      const cluster = await clusters.getOrInsertComputed(way, start);
       await cluster.reset();
       const [endpoint, other] = [await cluster.endpoint(), await cluster.endpoint()];
       const [holder, rival] = [open(t, endpoint), open(t, other)];

@@ -33,6 +33,7 @@ function explore(steps: Steps, options: ExploreOptions = {}, explored: Cluster =
         maxRetriesPerRequest: null,
         ...given,
       } as object);
+      endWithTest(scope, client);
       await clients
         .adopt(client, () => client.disconnect())
         .on('error', () => {})

@@ -174,15 +174,20 @@ export class ScenarioRun {
     const { verbs, callRelay, waitForReady } = this.#cluster;
     const { hangMs, outageMs } = this.#settings;
     const wait = (ms: number) => sleep(Math.max(0, ms), undefined, { signal: this.#signal });
-    if (fault === 'hang') await wait(hangMs);
-    if (fault === 'demotion') await verbs.transfer().then(waitForReady);
-    if (fault === 'outage') {
-      const endMs = performance.now() + outageMs;
-      await verbs.kill('all');
-      await wait(outageMs - restartMs);
-      await verbs.restart('all');
-      await wait(endMs - performance.now());
-    }
+    const steps: Record<FaultName, () => unknown> = {
+      'lost-request': () => {},
+      'lost-reply': () => {},
+      hang: () => wait(hangMs),
+      demotion: () => verbs.transfer().then(waitForReady),
+      outage: async () => {
+        const endMs = performance.now() + outageMs;
+        await verbs.kill('all');
+        await wait(outageMs - restartMs);
+        await verbs.restart('all');
+        await wait(endMs - performance.now());
+      },
+    };
+    await steps[fault]();
     await callRelay('heal', this.#port);
     await waitForReady();
   }
