@@ -94,9 +94,9 @@ export class CommandWatch {
     }
   }
 
-  /** Gives the trap `lingerMs` more to spring, for a command that the application sends in the background. */
+  /** Goes on for `lingerMs`, or until the trap springs, for commands that the application sends in the background. */
   async end(lingerMs: number): Promise<CommandRecording> {
-    await Promise.race([this.hit, Promise.all([this.untilQuiet(), delay(lingerMs)])]);
+    await Promise.race([this.hit, delay(lingerMs).then(() => this.untilQuiet())]);
     if (this.#phase !== 'hit') this.close();
     return { commands: this.#commands, earlier: [...this.#earlier] };
   }

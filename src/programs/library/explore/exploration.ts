@@ -26,8 +26,10 @@ export interface ExploreResult {
   readonly skipped: readonly ExploreRun[];
 }
 
+/** How long the first run goes on recording after the operation, which may have woken a worker. */
+const recordingLingerMs = 100;
 /** For each attempt at a run, how long its fault waits for a command that comes in the background. */
-const lingersMs = [0, 250, 1500];
+const lingersMs = [150, 400, 1500];
 /** How many attempts a run gets whose command depends on timing. */
 const timingAttemptsMax = 2;
 /** How many more attempts a run gets because they have shown random parts of keys. */
@@ -67,7 +69,7 @@ export class Exploration {
   }
 
   async #record(): Promise<Plan> {
-    const { failure, recording, settled } = await this.#runOnce(null, 0);
+    const { failure, recording, settled } = await this.#runOnce(null, recordingLingerMs);
     this.#runs += 1;
     if (failure) throw faultFreeError(failure.error);
     if (!recording) throw badOption(noOperationMessage);
