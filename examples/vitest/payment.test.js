@@ -23,6 +23,7 @@ test('a payment is paid once', { timeout: 120_000 }, async () => {
     await using app = startApp(url);
     await app.deposit(100);
     const paid = await underFaults(() => app.pay('p1', 10));
-    expect(await app.balance()).toBeOneOf(paid.status === 'fulfilled' ? [90] : [90, 100]);
+    if (paid.status === 'fulfilled') expect(await app.balance()).toBe(90);
+    else expect(await app.balance()).toBeOneOf([90, 100]);
   });
 });

@@ -206,7 +206,8 @@ export class Cluster extends ClusterVerbs {
    * that reach `url` during `underFaults`. Then it runs it once for each of those commands and each fault. A `reset()`
    * comes before every run, so the scenario must start the application and write its data itself.
    *
-   * A run fails if the scenario throws, or if the operation never settles. The promise then rejects with an
+   * A run fails if the scenario throws, or if the operation never settles, fails an assertion, or rejects without any
+   * fault. The promise then rejects with an
    * `ExploreError`, after all runs. A call of `reset()`, `close()` or `explore()` ends an exploration that is running.
    * @throws {LetoError} LETO_SCENARIO_FAILED, LETO_FAULT_MISSED when no command has reached `url`, LETO_BAD_OPTION when
    * it would need more than `maxRuns`, and what `reset()` throws

@@ -6,6 +6,7 @@ import type { ExploreSettings } from './explore-options.ts';
 import {
   describeError,
   describeFault,
+  describeFinding,
   type ExploreRun,
   type Finding,
   toExploreError,
@@ -35,6 +36,8 @@ const timingAttemptsMax = 2;
 /** How many more attempts a run gets because they have shown random parts of keys. */
 const learningAttemptsMax = 3;
 const progressIntervalMs = 5000;
+const noCommandMessage =
+  'no command that a fault could hit has reached url during underFaults(); give the application that url, and await its work in the operation';
 const noOperationMessage = 'the scenario has not called underFaults()';
 
 export class Exploration {
@@ -71,12 +74,14 @@ export class Exploration {
   async #record(): Promise<Plan> {
     const { failure, recording, settled } = await this.#runOnce(null, recordingLingerMs);
     this.#runs += 1;
-    if (failure) throw faultFreeError(failure.error);
+    if (failure) throw faultFreeError(failure.error, 'scenario');
     if (!recording) throw badOption(noOperationMessage);
     const { faults, maxRuns } = this.#settings;
     const { commands } = recording;
     const plan = new Plan(commands, faults);
-    if (plan.runs.length === 0) throw noCommandError(settled);
+    // Otherwise an operation with a typo would pass every run.
+    if (settled?.status === 'rejected') throw faultFreeError(settled.reason, 'operation');
+    if (plan.runs.length === 0) throw new LetoError('LETO_FAULT_MISSED', noCommandMessage);
     if (commands.length >= recordedCommandsMax)
       throw badOption(
         `the operation sends ${recordedCommandsMax} commands or more; explore a shorter one`,
@@ -116,7 +121,10 @@ export class Exploration {
     }
     const run = toRun(aim(), null);
     const circumstance = `${run.fault} could not hit ${run.command}`;
-    this.#findings.push({ failure: { ...run, error: missError(run.command) }, circumstance });
+    this.#findings.push({
+      failure: { ...run, error: missError(run.command, plan === null) },
+      circumstance,
+    });
   }
 
   #count(target: Target, { failure, hit }: RunOutcome): void {
@@ -139,7 +147,7 @@ export class Exploration {
     this.#shownAtMs = performance.now();
     const [first] = this.#findings;
     const failed = first
-      ? `; ${this.#findings.length} failed, first when ${first.circumstance}`
+      ? `; ${this.#findings.length} failed, first when ${describeFinding(first)}`
       : '';
     process.stderr.write(`leto-cluster: explore() has done ${done} of ${total} runs${failed}\n`);
   }
@@ -149,8 +157,8 @@ function toRun(target: Target, hit: string | null): ExploreRun {
   return { fault: target.fault, command: hit ?? target.pattern, only: formatTarget(target) };
 }
 
-function faultFreeError(error: unknown): LetoError {
-  const message = `the scenario failed without any fault: ${describeError(error)}`;
+function faultFreeError(error: unknown, what: 'scenario' | 'operation'): LetoError {
+  const message = `the ${what} failed without any fault: ${describeError(error)}`;
   return Object.assign(new LetoError('LETO_SCENARIO_FAILED', message), {
     failures: [],
     runs: 1,
@@ -158,21 +166,12 @@ function faultFreeError(error: unknown): LetoError {
   });
 }
 
-function noCommandError(settled: RunOutcome['settled']): LetoError {
-  const why =
-    settled?.status === 'rejected'
-      ? `the operation failed with: ${describeError(settled.reason)}`
-      : 'give the application that url, and await its work in the operation';
-  return new LetoError(
-    'LETO_FAULT_MISSED',
-    `no command that a fault could hit has reached url during underFaults(); ${why}`,
-  );
-}
-
-function missError(command: string): LetoError {
+function missError(command: string, isOnly: boolean): LetoError {
   return new LetoError(
     'LETO_FAULT_MISSED',
     `${command} did not come again in ${lingersMs.length} attempts, so its fault was not tested. ` +
-      'Start a new instance of the application in each run, and let the operation do the same each time',
+      (isOnly
+        ? 'Copy the option only from a failure of this scenario'
+        : 'Start a new instance of the application in each run, and let the operation do the same each time'),
   );
 }

@@ -42,9 +42,13 @@ export function describeFault(
     'lost-request': `${command} was lost on its way, and the connection closed`,
     'lost-reply': `the reply to ${command} was lost`,
     demotion: `the primary was demoted just before ${command}`,
-    outage: `Redis went down for ${outageMs} ms just before ${command}, and restarted`,
+    outage: `Redis went down for at least ${outageMs} ms just before ${command}, and restarted`,
     hang: `Redis hung for ${hangMs} ms at ${command}`,
   }[fault];
+}
+
+export function describeFinding({ circumstance, failure }: Finding): string {
+  return `${circumstance} (only: ${JSON.stringify(failure.only)})`;
 }
 
 export function describeError(error: unknown): string {
@@ -56,7 +60,9 @@ export function toExploreError(
   runs: number,
 ): ExploreError {
   const { error, only } = first.failure;
-  const listed = others.slice(0, listedFailuresMax).map(({ circumstance }) => `- ${circumstance}`);
+  const listed = others
+    .slice(0, listedFailuresMax)
+    .map((finding) => `- ${describeFinding(finding)}`);
   const unlisted = others.length - listed.length;
   const lines = [
     `the scenario failed when ${first.circumstance}: ${describeError(error)}`,

@@ -12,7 +12,7 @@ export interface ExploreContext {
   readonly url: string;
   /**
    * Runs the operation to test while one of its commands meets a fault. Call it once. It resolves with how the operation
-   * has settled, when the fault has ended and the cluster is ready.
+   * has settled, when the fault has ended and the cluster is ready. A failed assertion in the operation fails the run.
    */
   readonly underFaults: <T>(operation: () => T) => Promise<PromiseSettledResult<Awaited<T>>>;
 }
@@ -128,8 +128,10 @@ export class ScenarioRun {
     if (this.#outcome.hit !== null) await this.#step(() => callRelay('untilQuiet', this.#port));
     this.#outcome = { ...this.#outcome, recording, settled };
     this.#limitScenario('ended after underFaults');
+    if (settled?.status === 'rejected' && isFailedCheck(settled.reason))
+      throw this.#fail(settled.reason);
     if (settled) return settled;
-    const message = `the operation has not settled within ${this.#settings.timeoutMs / 1000} s; if it needs longer, raise timeoutMs`;
+    const message = `the operation has not settled within ${this.#settings.timeoutMs / 1000} s, so the application hangs or has crashed; if it is only slow, raise timeoutMs`;
     throw this.#fail(new LetoError('LETO_TIMED_OUT', message));
   }
 
@@ -220,4 +222,14 @@ export class ScenarioRun {
     const message = `the scenario has not ${goal} within ${ms / 1000} s; if it needs longer, raise timeoutMs`;
     this.#timer = setTimeout(() => this.#late.reject(new LetoError('LETO_TIMED_OUT', message)), ms);
   }
+}
+
+/** Knows the errors of `node:assert`, Chai, Vitest and Jest. */
+function isFailedCheck(error: unknown): boolean {
+  if (typeof error !== 'object' || error === null) return false;
+  return (
+    'matcherResult' in error ||
+    ('actual' in error && 'expected' in error) ||
+    error.constructor?.name === 'AssertionError'
+  );
 }
