@@ -165,6 +165,17 @@ test('an operation that never settles fails its run, even if the scenario catche
   assert.match(error.message, /GET a was lost on its way.*has not settled within 2 s/);
 });
 
+test('an assertion that fails in the operation fails its run', async () => {
+  const count: Steps = async (open, underFaults) => {
+    const redis = await open();
+    await underFaults(async () => assert.equal(await redis.incr('a'), 1));
+  };
+  assert.deepEqual(
+    runsOf(await failureOf(explore(count, { faults: ['lost-request', 'lost-reply'] }))),
+    ['lost-reply INCR a'],
+  );
+});
+
 test('a fault that does not hit is no pass: a repeated command is skipped, and any other fails', async () => {
   const firstRunAlso = (key: string): Steps => {
     let keys = ['a', key];
@@ -193,8 +204,8 @@ test('a scenario that cannot test anything is an error', async (t) => {
       /no command .* give the application that url/,
     ],
     [
-      (_, underFaults) => underFaults(() => assert.fail('a typo')),
-      /no command .* failed with: a typo/,
+      (_, underFaults) => underFaults(() => JSON.parse('a typo')),
+      /operation failed without any fault: .*a typo/,
     ],
     [(_, underFaults) => underFaults(Promise.resolve() as never), /needs a function/],
     [(open, underFaults) => void underFaults(() => set(open)), /await underFaults/],
@@ -243,6 +254,6 @@ test('a long exploration shows its progress, with the first failure', async (t) 
   );
   assert.match(
     String(write.calls.at(-1)?.arguments[0]),
-    /has done 3 of 4 runs; 1 failed, first when the reply to INCR a was lost\n$/,
+    /has done 3 of 4 runs; 1 failed, first when the reply to INCR a was lost \(only: "lost-reply INCR a #1"\)\n$/,
   );
 });
