@@ -26,8 +26,7 @@ export interface ClusterOptions {
   /**
    * `managed-redis` is the set-up for testing an application that has one `REDIS_URL`. It stands for `primaryPort: 0`,
    * `keepConnections: true`, `follower: 'readonly'`, `electionTimeoutMs: [1000, 2000]` and `failover: 'fast'`, each of
-   * which you can override. With it, `loseNextReply` defaults to `consumer: true` for commands such as BRPOP.
-   * It is the default of `startCluster`, but not of `up`.
+   * which you can override. It is the default of `startCluster`, but not of `up`.
    */
   readonly preset?: PresetName;
   /** The name of the cluster: 1 to 64 letters, digits, `-` and `_`. Other processes find the cluster by it. */
