@@ -222,7 +222,10 @@ export class Recording {
     }
   }
 
-  /** Returns the events that `line` adds. A line with the full state repeats older events, which are skipped. */
+  /**
+   * Returns the events that `line` adds. A line with the full state also holds older events, which are skipped: those
+   * of earlier lines, and those from before the recording began.
+   */
   #newEvents(before: ClusterView | null, line: RecordingLine): TimedEvent[] {
     if ('telemetry' in line) {
       const { telemetry } = line;
@@ -233,10 +236,8 @@ export class Recording {
     const since = Date.parse(this.head.startedAt);
     return line.view.events
       .filter(({ order }) => order > lastOrder)
-      .map((event) => ({
-        t: Math.min(line.t, Math.max(0, Date.parse(event.at) - since)),
-        event,
-      }));
+      .map((event) => ({ t: Math.min(line.t, Date.parse(event.at) - since), event }))
+      .filter(({ t }) => t >= 0);
   }
 }
 

@@ -9,7 +9,7 @@ export { type EventRun, eventRuns, placeOfRun, runWords } from './event-runs.ts'
 export { cut, cutStart, widthOf, wrap, wrapIndented } from './fit-text.ts';
 export { HistoryReader } from './history-reader.ts';
 export { type Interval, IntervalBuilder } from './intervals.ts';
-export { leaderChangesIn } from './leader-history.ts';
+export { leaderChangesIn, leaderChangesOf } from './leader-history.ts';
 export { type LeaderHistory, type LeaderTimeline, TimelineSampler } from './leader-timeline.ts';
 export { checkLinkLength, damagedLinkError, fieldsOfLink, linkLimits } from './link-fields.ts';
 export type { IndexRange } from './log-columns.ts';

@@ -7,7 +7,7 @@ import {
   type NodeReport,
 } from '../../core/control/index.ts';
 import { reportedTerm } from './log-facts.ts';
-import { changeLinks, inTime } from './role-history.ts';
+import { changeLinks, inTime, type RoleHistory } from './role-history.ts';
 import { Standings } from './standing.ts';
 
 export interface Leader {
@@ -36,11 +36,21 @@ const isCut = ({ cut, drop }: ClusterEvent) => cut === true || drop === 1;
 
 /** Returns the changes since the first known leader. One that is paused or reaches no majority counts as none. */
 export function leaderChangesIn({ events, nodes }: ClusterView): LeaderChange[] {
+  return leaderChangesOf(inTime(events), nodes);
+}
+
+/** Like `leaderChangesIn`, for more events than a view keeps. */
+export function leaderChangesOf(
+  events: RoleHistory['events'],
+  nodes: ClusterView['nodes'],
+): LeaderChange[] {
   const changes: LeaderChange[] = [];
   const standings = new Standings();
   const cuts = new Set<string>();
   let latest = null as Leader | null;
-  const started = new Set(events.flatMap(({ event, node }) => (event === 'started' && node) || []));
+  const started = new Set(
+    events.flatMap(({ event: { event, node } }) => (event === 'started' && node) || []),
+  );
   let voters = new Set(nodes.map(({ id }) => id).filter((id) => !started.has(id)));
   const isServing = ({ id }: Leader) => {
     const reached = [...voters].filter((peer) => {
@@ -49,7 +59,7 @@ export function leaderChangesIn({ events, nodes }: ClusterView): LeaderChange[] 
     });
     return standings.of(id)?.phase === 'leader' && reached.length >= majority(voters.size);
   };
-  for (const { t, event } of inTime(events)) {
+  for (const { t, event } of events) {
     const id = event.node;
     standings.take(event);
     changeLinks(cuts, event, isCut);

@@ -64,13 +64,8 @@ function timelineHtml(summary: RunSummary): Markup {
 function spaceTimeHtml({ lanes, events, startedAt }: RunSummary): Markup {
   const ids = lanes.map(({ node }) => node);
   const all = events.map(({ event }) => event);
-  // A recording that was started on a running cluster includes events from before its start.
-  const timeText = (at: string) => {
-    const ms = Date.parse(at) - Date.parse(startedAt);
-    return ms < 0 ? 'earlier' : preciseText(ms);
-  };
-  const options = { columnsMax, timeText };
-  const from = all.find((one) => isFaultOrLoss(one) && Date.parse(one.at) >= Date.parse(startedAt));
+  const options = { columnsMax, timeText: (at: string) => timeSince(startedAt, at) };
+  const from = all.find(isFaultOrLoss);
   if (!from) return figureHtml(spaceTimeFigure(ids, all, options));
   const main = figureHtml(spaceTimeFigure(ids, all, { ...options, from }));
   const before = spaceTimeFigure(ids, all.slice(0, all.indexOf(from)), options);
@@ -88,7 +83,7 @@ function missedNote({ missed: { messages, changes } }: RunSummary): Markup {
 function statisticsList(statistics: RunStatistics): Markup {
   const { terms, leaders, firstLeaderMs } = statistics;
   const names = leaders.map(({ node, ms }) => markup`${node} <small>${preciseText(ms)}</small>`);
-  const first = firstLeaderMs === null ? '' : `, first leader after ${preciseText(firstLeaderMs)}`;
+  const first = !firstLeaderMs ? '' : `, first leader after ${preciseText(firstLeaderMs)}`;
   const rows: readonly (readonly [string, Markup | string])[] = [
     ['Duration', preciseText(statistics.durationMs)],
     ['Terms', markup`${terms.length} <small>${termsText(terms)}</small>`],
@@ -143,13 +138,18 @@ function entryHistoryHtml(
   startedAt: string,
 ): Markup {
   const rows = steps.map(({ at, text }) => {
-    const time =
-      at === null ? '' : preciseText(Math.max(0, Date.parse(at) - Date.parse(startedAt)));
+    const time = at === null ? '' : timeSince(startedAt, at);
     return markup`<tr><td>${time}</td><td>${text}</td></tr>`;
   });
   return markup`<details${fate === 'committed' ? '' : ' open'}><summary>${title}</summary>
 <table><tbody>${joined(rows)}</tbody></table>
 <p>${because}</p></details>`;
+}
+
+/** An entry may have been appended before the recording began. */
+function timeSince(startedAt: string, at: string): string {
+  const ms = Date.parse(at) - Date.parse(startedAt);
+  return ms < 0 ? 'earlier' : preciseText(ms);
 }
 
 const second = 1000;

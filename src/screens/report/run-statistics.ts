@@ -5,9 +5,14 @@ import type { RunSummary } from './summary.ts';
 export type RunStatistics = Readonly<ReturnType<typeof runStatisticsOf>>;
 
 export function runStatisticsOf(summary: RunSummary) {
-  const { durationMs, terms, leaders, commits, events } = summary;
+  const { durationMs, terms, leaders, commits, events, isFromStart } = summary;
   const firstLeader = leaders.find(({ value }) => value !== null) ?? null;
-  const leaderless = leaderlessDurations(summary, firstLeader?.fromMs ?? 0);
+  // Waiting for the first election is no outage.
+  const leaderless = leaderlessDurations(summary, (isFromStart && firstLeader?.fromMs) || 0);
+  const committedBefore = Math.max(
+    commits[0]?.value ?? 0,
+    isFromStart ? summary.inheritedIndex : 0,
+  );
   const countOf = (kind: string) => events.filter(({ event }) => event.event === kind).length;
   return {
     durationMs,
@@ -18,12 +23,12 @@ export function runStatisticsOf(summary: RunSummary) {
     electionsWon: countOf('becameLeader'),
     /** The time from the start of the recording until there was a leader. Null if there never was one. */
     firstLeaderMs: firstLeader?.fromMs ?? null,
-    /** The longest period without a leader, between the first election won and the death of the last node. */
+    /** The longest period without a leader, between the cluster's first leader and the death of its last node. */
     leaderlessMsMax: leaderless.reduce((most, ms) => Math.max(most, ms), 0),
-    /** The total time without a leader, between the first election won and the death of the last node. */
+    /** The total of those periods. */
     leaderlessMs: leaderless.reduce((sum, ms) => sum + ms, 0),
     /** The number of entries committed during the recording. */
-    commits: (commits.at(-1)?.value ?? 0) - (commits[0]?.value ?? 0),
+    commits: Math.max(0, (commits.at(-1)?.value ?? 0) - committedBefore),
   };
 }
 

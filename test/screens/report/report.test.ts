@@ -97,7 +97,10 @@ test('runStatisticsOf computes time as leader, elections, leaderless time and co
 });
 
 test("the report's total time without a leader excludes the time after all nodes have died", (context) => {
-  const end = ['n1', 'n2', 'n3'].map((node, at) => change(3000 + at, node, { state: 'dead' }));
+  const end = ['n2', 'n3'].flatMap((node, at) => [
+    change(3000 + at, node, { state: 'dead' }),
+    eventLine(3000 + at, node, 'stopped'),
+  ]);
   const lines = [...run, ...end, eventLine(9000, null, 'stopped')];
   const { leaderlessMsMax, leaderlessMs } = runStatisticsOf(summarize(recordingOf(context, lines)));
   assert.equal(leaderlessMsMax, 400);
@@ -212,7 +215,8 @@ test('the report shows the history of each truncated log entry, with times relat
 
 for (const folder of ['/home/alice/', 'C:\\Users\\alice\\']) {
   test(`neither the report nor its embedded recording reveals the local path ${folder}`, async (context) => {
-    const view = firstView();
+    const before = eventAt(-5, null, 'recordingStopped', { file: `${folder}old/first.jsonl` });
+    const view = { ...firstView(), events: [before] };
     const nodes = view.nodes.map((node) => ({ ...node, dataDir: `${folder}alice/${node.id}` }));
     const events = [
       eventAt(200, null, 'recordingStarted', { file: `${folder}run.jsonl` }),
@@ -224,7 +228,7 @@ for (const folder of ['/home/alice/', 'C:\\Users\\alice\\']) {
     const packed = /id="recording">([^<]+)/.exec(html)?.[1] ?? '';
     const embedded = gunzipSync(Buffer.from(packed, 'base64')).toString();
     for (const text of [html.replace(packed, ''), embedded]) {
-      assert.ok(!text.includes('alice'));
+      assert.doesNotMatch(text, /alice|old\/first/);
       assert.ok(text.includes('recording to run.jsonl') && text.includes('cannot write n1/log'));
     }
     await reportOf(fileWith(context, embedded));
@@ -251,8 +255,8 @@ test('the report begins with the statistics of its run in words', (context) => {
     );
   const again = [
     eventLine(3000, 'n3', 'becameCandidate'),
-    change(3000, 'n2', { state: 'paused' }),
-    change(3100, 'n2', { state: 'running' }),
+    eventLine(3000, 'n2', 'paused'),
+    eventLine(3100, 'n2', 'resumed'),
     eventLine(60_000, 'n2', 'snapshotTaken'),
   ];
   assert.deepEqual(statisticsOf([...run, ...again]), [
@@ -268,4 +272,15 @@ test('the report begins with the statistics of its run in words', (context) => {
     statisticsOf([{ t: 0, view: leaderless }, eventLine(500, 'n2', 'snapshotTaken')]),
     ['0.500 s', '1 term 2', 'none', '0 of 0 campaigns', '0.500 s 0.500 s in total', '0'],
   );
+});
+
+test('after a restart, the entries of earlier runs do not count as committed in this one', (context) => {
+  const restarted = firstView().nodes.map((node) => ({ ...node, report: null }));
+  const [termStartIndex, commitIndex] = [1001 as LogIndex, 1003 as LogIndex];
+  const lines = [
+    { t: 5, view: { ...firstView(), nodes: restarted } },
+    change(300, 'n1', { report: leaderReport({ termStartIndex, commitIndex }) }),
+    eventLine(500, 'n2', 'snapshotTaken'),
+  ];
+  assert.equal(runStatisticsOf(summarize(recordingOf(context, lines))).commits, 3);
 });
