@@ -93,3 +93,13 @@ test('nothing is drawn after restoreScreen', () => {
   frames.redraw();
   assert.equal(terminal.take(), '');
 });
+
+test('ink is given both dimensions even if the terminal reports none, so it does not open /dev/tty', () => {
+  const terminal = new FakeTerminal();
+  const frames = new FrameStream(terminal.stdout);
+  terminal.resize(0, 0);
+  assert.deepEqual([frames.columns, frames.rows], [80, 24]);
+  terminal.resize(100, 30);
+  assert.deepEqual([frames.columns, frames.rows], [100, 30]);
+  frames.destroy();
+});

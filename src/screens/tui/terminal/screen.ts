@@ -87,6 +87,11 @@ export class FrameStream extends Writable {
     return terminalSizeOf(this.#stdout).columns;
   }
 
+  /** Read by ink too. Without it, ink opens /dev/tty for each frame, and leaves it open if that reports no size. */
+  get rows(): number {
+    return terminalSizeOf(this.#stdout).rows;
+  }
+
   /** Redraws everything, over what another program may have left on the terminal. */
   redraw(): void {
     this.#invalidate();
