@@ -100,6 +100,7 @@ class Supervisor implements ClusterEngine {
   readonly #lines = new NodeLines();
   readonly #recording: RunRecording;
   readonly #threads: Threads;
+  readonly #ignoreSuspensions: (() => void) | null;
   #isRetiring = false;
   #isElecting = false;
   #lastChange: Promise<unknown> = Promise.resolve();
@@ -136,6 +137,7 @@ class Supervisor implements ClusterEngine {
     this.#threads = threads;
     this.#pool = NodePool.take(folder.ids.length, threads, plan.fastFailover);
     for (const id of folder.ids) this.#addNode(id);
+    this.#ignoreSuspensions = threads.handlesSuspension ? this.#time.hangWhileSuspended() : null;
   }
 
   #initialView(id: NodeId): NodeView {
@@ -426,6 +428,7 @@ class Supervisor implements ClusterEngine {
 
   /** Stops all nodes, immediately if `isForced`. Their disks are closed properly either way. */
   async endNodes(isForced: boolean): Promise<void> {
+    this.#ignoreSuspensions?.();
     await this.#closeNodes(isForced);
     // Wait for a pending membership change: it writes to the cluster's folder, and may add a node to close.
     await this.#lastChange;

@@ -41,9 +41,10 @@ export { type ProgramTree, startProgramTree } from './program-tree.ts';
 export { relay } from './relay.ts';
 export { afterNextPoll, RelayQueue } from './relay-queue.ts';
 export { isSameFile } from './same-file.ts';
-export { endingSignals, hasJobControl, reloadSignal } from './signals.ts';
+export { endingSignals, reloadSignal } from './signals.ts';
 export { SleepMeter } from './sleep-meter.ts';
 export { checkPathNames, isDevice, writeToDevice } from './special-paths.ts';
+export { onSuspension, suspendProgram } from './suspension.ts';
 export {
   codeOrMessageOf,
   isDenied,

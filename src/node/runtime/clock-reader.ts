@@ -52,11 +52,13 @@ export class ClockReader {
     replica.handle({ type: 'clock', nowMs, dateMs });
     if (dateMs - nowMs >= this.#dateAheadMs + sleepMsMin) this.#countSleep(replica);
     this.#dateAheadMs = dateMs - nowMs;
-    if (changeCount === this.#knownChanges) return;
+    if (changeCount !== this.#knownChanges && !this.#isTrusted)
+      replica.handle({ type: 'timeDisturbed' });
     this.#knownChanges = changeCount;
-    if (!this.#isTrusted) replica.handle({ type: 'timeDisturbed' });
+    // After `fg`, a node may get a read before the hang is declared over. It must not answer with an expired key.
     const { hungMs } = this.#clock;
-    if (hungMs > this.#knownHungMs) replica.hangEnded(hungMs - this.#knownHungMs);
+    if (hungMs <= this.#knownHungMs) return;
+    replica.hangEnded(hungMs - this.#knownHungMs);
     this.#knownHungMs = hungMs;
   }
 

@@ -1,14 +1,13 @@
 /** Runs the terminal UI: connects the cluster, the terminal, Controls and the App component. */
 
 import { assert } from '../../core/base/index.ts';
-import { endingSignals } from '../../node/platform/index.ts';
+import { endingSignals, onSuspension, suspendProgram } from '../../node/platform/index.ts';
 import { App } from './app.tsx';
 import { Controls } from './input/controls.ts';
 import { hasUnicode, inAscii } from './terminal/ascii.ts';
 import { attributesQuery, backgroundQuery } from './terminal/input-parser.ts';
 import { paintFor, paintPlain } from './terminal/paint.ts';
 import { acquireScreen, FrameStream, renderOn, restoreScreen } from './terminal/screen.ts';
-import { Suspension } from './terminal/suspension.ts';
 import { TerminalReader } from './terminal/terminal-reader.ts';
 import { TerminalSize } from './terminal/terminal-size.ts';
 import { type Background, type Theme, themeFor } from './terminal/theme.ts';
@@ -33,7 +32,8 @@ export async function runTui(options: TuiOptions): Promise<void> {
   const frames = new FrameStream(stdout);
   acquireScreen(options);
   const reader = new TerminalReader(stdin);
-  const suspension = new Suspension({
+  const ignoreSuspensions = onSuspension({
+    stopsParents: true,
     leave: restore,
     resume: () => {
       acquireScreen(options);
@@ -43,9 +43,9 @@ export async function runTui(options: TuiOptions): Promise<void> {
   try {
     const background = await askBackground(reader, stdout);
     const theme = options.theme ?? themeFor(background, process.env.COLORFGBG);
-    await runUntilQuit(options, { frames, reader, theme, suspend: suspension.suspend });
+    await runUntilQuit(options, { frames, reader, theme });
   } finally {
-    suspension.dispose();
+    ignoreSuspensions();
     reader.close();
     restore();
     frames.destroy();
@@ -57,16 +57,16 @@ interface Terminal {
   readonly frames: FrameStream;
   readonly reader: TerminalReader;
   readonly theme: Theme;
-  readonly suspend: () => void;
 }
 
 async function runUntilQuit(
   options: TuiOptions,
-  { frames, reader, theme, suspend }: Terminal,
+  { frames, reader, theme }: Terminal,
 ): Promise<void> {
   const { cluster, stdout, colour, playback } = options;
   const quit = () => ink.unmount();
-  const controls = new Controls(options, { redraw: () => frames.redraw(), suspend, quit });
+  const redraw = () => frames.redraw();
+  const controls = new Controls(options, { redraw, suspend: suspendProgram, quit });
   const isUnicode = hasUnicode({
     TERM: process.env.TERM,
     LC_ALL: process.env.LC_ALL,

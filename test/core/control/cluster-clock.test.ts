@@ -93,7 +93,7 @@ test('during a hang the clock stands still, and counts the time apart at each sp
   real.ms += 1000;
   clock.setSpeed(0.5);
   real.ms += 1000;
-  assert.deepEqual([clock.nowMs, clock.isStopped], [100, false]);
+  assert.deepEqual([clock.nowMs, clock.isStopped, clock.hungMs], [100, false, 1500]);
   clock.setHung(false);
   real.ms += 100;
   assert.deepEqual([clock.nowMs, clock.hungMs], [150, 1500]);

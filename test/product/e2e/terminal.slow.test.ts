@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type TestContext, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeStatus, Status } from '../../../src/core/control/index.ts';
 import { ControlClient } from '../../../src/engines/cluster/index.ts';
 import { until } from '../../helpers/leto.ts';
@@ -11,7 +12,7 @@ import { shortPause } from '../../helpers/load.ts';
 import { reservePorts } from '../../helpers/ports.ts';
 import { Program, programFile } from '../../helpers/program.ts';
 import { endWithTest, fileScope } from '../../helpers/resources.ts';
-import { steadyFlags } from '../../helpers/timing.ts';
+import { steadyFlags, steadyTiming } from '../../helpers/timing.ts';
 import { missing } from '../../helpers/tools.ts';
 import { allServing, card, lastAction, noPrompt, selected } from './screen-patterns.ts';
 import { Terminal } from './terminal.ts';
@@ -214,6 +215,29 @@ test('Ctrl-Z and SIGTSTP suspend the terminal UI, and fg resumes it', options, a
   terminal.keys('q');
   await terminal.shows(/stopping default/);
 });
+
+for (const display of ['--no-mouse', '--headless']) {
+  test(`with ${display}, Ctrl-Z costs no election, and keys go on expiring`, options, async (t) => {
+    const terminal = new Terminal(t, 80, 24, { ...program.env, TERM: 'xterm-256color' });
+    const flags = ['-p', await reservePorts(3), display, ...steadyFlags].join(' ');
+    terminal.keys(`${process.execPath} ${programFile} up ${flags}`, 'Enter');
+    await terminal.shows(/accepts writes|cluster ready/);
+    const suspendedMs = 2 * steadyTiming.electionTimeoutMs[1];
+    await program.run('send', 'leader', 'set', 'a', '1', 'px', String(suspendedMs));
+    const { leader } = await status();
+    const before = await node(leader ?? '');
+    terminal.keys('C-z');
+    await terminal.shows(/Stopped/);
+    await sleep(suspendedMs);
+    terminal.keys('fg; echo ended with $?', 'Enter');
+    assert.match((await program.run('send', 'leader', 'exists', 'a')).stdout, /\b0$/m);
+    assert.equal((await program.run('send', 'leader', 'set', 'b', '1')).code, 0);
+    const after = await node(leader ?? '');
+    assert.deepEqual([after?.role, after?.term], ['leader', before?.term]);
+    terminal.keys('C-c');
+    await terminal.shows(/ended with 0/);
+  });
+}
 
 test('after kill -9, `reset; tput rmcup` restores the terminal', options, async (t) => {
   const terminal = await open(t, 80, 24);

@@ -77,9 +77,14 @@ export class ClusterClock {
     return this.#latestMs;
   }
 
-  /** The virtual time that `nowMs` has skipped, in hangs that have ended. */
+  /** The virtual time that `nowMs` has skipped in hangs, including one that has not ended. */
   get hungMs(): number {
-    return this.#read().hungMs;
+    const state = this.#read();
+    return state.isHung ? stateAt(state, this.#realNowMs()).hungMs : state.hungMs;
+  }
+
+  get isHung(): boolean {
+    return this.#read().isHung;
   }
 
   get isStopped(): boolean {
@@ -103,7 +108,7 @@ export class ClusterClock {
     this.#change((state) => ({ ...stateAt(state, this.#realNowMs()), speed }));
   }
 
-  /** Begins or ends a hang. No node may run during one. */
+  /** Begins or ends a hang. Nodes may run for a moment at either end of one, as when the process is suspended. */
   setHung(isHung: boolean): void {
     if (isHung !== this.#read().isHung)
       this.#change((state) => ({ ...stateAt(state, this.#realNowMs()), isHung }));

@@ -13,6 +13,8 @@ export interface Threads {
   readonly resourceLimits?: ResourceLimits;
   /** True when the cluster should not keep the process alive. The command-line programs leave it unset. */
   readonly letProcessEnd?: boolean;
+  /** True when the cluster may handle the process's Ctrl-Z, so that its clock stands still until `fg`. */
+  readonly handlesSuspension?: boolean;
   /** Called when the threads of a new cluster have begun to load their code. */
   readonly onLoading?: () => void;
   /** Called after the threads load their code and before any node starts. This is the time to set V8 flags. */

@@ -21,6 +21,7 @@ import {
   type TimeIntent,
   timerError,
 } from '../../../core/control/index.ts';
+import { onSuspension } from '../../../node/platform/index.ts';
 import type { NodeHandle } from '../threads/node-handle.ts';
 import type { Board } from '../watch/board.ts';
 import { splitVote } from './alignment.ts';
@@ -122,6 +123,22 @@ export class ClusterTime {
     } finally {
       await this.#enqueue(async () => this.#runNodesAt(this.#board.view.speed));
     }
+  }
+
+  /** Makes Ctrl-Z a hang, so that the nodes do not wake to expired timers. Returns a function that ends this. */
+  hangWhileSuspended(): () => void {
+    // A hang that `pause all` began must outlast the suspension.
+    let isOwnHang = false;
+    return onSuspension({
+      leave: () => {
+        isOwnHang ||= !this.clock.isHung;
+        this.clock.setHung(true);
+      },
+      resume: () => {
+        if (isOwnHang) this.clock.setHung(false);
+        isOwnHang = false;
+      },
+    });
   }
 
   async #enqueue(change: () => Promise<void>): Promise<void> {

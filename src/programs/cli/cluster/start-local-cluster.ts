@@ -1,4 +1,4 @@
-/** Starts a cluster for the `leto-cluster` CLI, which owns its process and so may change its umask and V8's flags. */
+/** Starts a cluster for the `leto-cluster` CLI, which owns its process: its umask, its signals and V8's flags. */
 
 import type { ClusterOptions } from '../../../core/control/index.ts';
 import { LocalCluster } from '../../../engines/cluster/index.ts';
@@ -15,7 +15,11 @@ export function startLocalCluster(
   whileLoading = () => {},
 ): Promise<LocalCluster> {
   createOnlyPrivateFiles();
-  return LocalCluster.start(options, { onLoading: whileLoading, onLoaded: setV8Flags });
+  return LocalCluster.start(options, {
+    onLoading: whileLoading,
+    onLoaded: setV8Flags,
+    handlesSuspension: true,
+  });
 }
 
 /** Starts the cluster of `bench`, `stress` or `check`. It flushes even temporary data, and `shutdown` closes it. */
