@@ -47,6 +47,7 @@ export { newSharedMemory, type SharedMemory } from './shared-memory.ts';
 export {
   shortened,
   shortMessage,
+  shownBytes,
   shownLimits,
   withEscapedControls,
   withoutControls,
@@ -55,4 +56,4 @@ export {
 export { splitWords } from './split-words.ts';
 export { conversionAdvice, decodeText, encodingOf, notTextProblem } from './text-encoding.ts';
 export { unreachable } from './unreachable.ts';
-export { fromUtf8, toUtf8 } from './utf8.ts';
+export { fromUtf8, toUtf8, utf8Start } from './utf8.ts';

@@ -1,5 +1,8 @@
 /** Prepares text from a user, a file or a client for people to read: short, and without control characters. */
 
+import { type ByteString, printable } from './bytes.ts';
+import { fromUtf8, utf8Start } from './utf8.ts';
+
 /** Words (such as paths) and messages longer than these limits are shortened for display. */
 export const shownLimits = { wordLengthMax: 300, messageLengthMax: 2000 } as const;
 
@@ -55,6 +58,18 @@ export function withVisibleControls(text: string, kept = ''): string {
     const code = char.charCodeAt(0);
     return code > 0xff ? unicodeEscape(char) : `\\x${code.toString(16).padStart(2, '0')}`;
   });
+}
+
+/**
+ * Returns a key or a value as text: valid UTF-8 as it was typed, and otherwise as `printable` does. A control character
+ * becomes a dot, and what follows the first `bytesMax` bytes becomes "...".
+ */
+export function shownBytes(bytes: ByteString, bytesMax: number): string {
+  const start = utf8Start(bytes, bytesMax);
+  // Decoding is slow, and most keys and values are ASCII.
+  const text = /[\x80-\xff]/.test(bytes.slice(0, bytesMax)) ? fromUtf8(start) : null;
+  if (text === null) return printable(bytes, bytesMax);
+  return text.replace(controls, '.') + (start.length < bytes.length ? cutMark : '');
 }
 
 /** Escapes the control characters that `JSON.stringify` leaves raw. The parsed value is unchanged. */

@@ -1,6 +1,6 @@
 /** Samples a node's client requests and stored keys for display. */
 
-import { type ByteString, printable } from '../base/index.ts';
+import { type ByteString, shownBytes } from '../base/index.ts';
 import { type ClientSide, hiddenText, type StoreSample } from '../control/index.ts';
 import { forwardedSessionPrefix, librarySessionPrefix } from '../kv/index.ts';
 import type { Replica } from '../replica/index.ts';
@@ -65,7 +65,7 @@ export class ClientNews {
         ({ id }) => !id.startsWith(forwardedSessionPrefix) && !id.startsWith(librarySessionPrefix),
       )
       .map(({ id, serial, reply }) => ({
-        id: printable(id, charsMax.key),
+        id: shownBytes(id, charsMax.key),
         serial,
         // A session does not say which command it answered, and the replies of some are never shown.
         reply: describeEnd(reply, reply.type !== 'integer')[1],

@@ -3,7 +3,7 @@
  * sampled requests. Connection commands such as AUTH and HELLO bypass the replica and never appear here.
  */
 
-import { printable, unreachable } from '../base/index.ts';
+import { shownBytes, toUtf8, unreachable } from '../base/index.ts';
 import { hiddenText, type RequestNote, type RequestSample } from '../control/index.ts';
 import { firstKeyOf } from '../kv/index.ts';
 import type { Outcome, Request } from '../replica/index.ts';
@@ -84,8 +84,8 @@ export class ClientRequests {
     return {
       number,
       order: number,
-      command: printable(describeRequest(command, this.#hideValues), commandCharsMax),
-      subject: `${spec.name} ${sizeIfLong(key) ?? printable(key, commandCharsMax)}`,
+      command: shownBytes(toUtf8(describeRequest(command, this.#hideValues)), commandCharsMax),
+      subject: `${spec.name} ${sizeIfLong(key) ?? shownBytes(key, commandCharsMax)}`,
       isWrite: spec.kind === 'write',
       ...(session && { serial: session.serial }),
       state: 'waiting',
@@ -117,13 +117,13 @@ export function describeEnd(end: RequestEnd, isHidden: boolean): [RequestNote['s
       return ['refused', 'out of memory'];
     case 'error':
       // The text of an error may quote a value.
-      return ['refused', isHidden ? 'error' : printable(end.text, replyCharsMax)];
+      return ['refused', isHidden ? 'error' : shownBytes(end.text, replyCharsMax)];
     case 'simple':
-      return ['done', end.text === 'OK' ? 'OK' : shown(printable(end.text, replyCharsMax))];
+      return ['done', end.text === 'OK' ? 'OK' : shown(shownBytes(end.text, replyCharsMax))];
     case 'integer':
       return ['done', shown(String(end.value))];
     case 'bulk':
-      return ['done', shown(sizeIfLong(end.bytes) ?? `"${printable(end.bytes, replyCharsMax)}"`)];
+      return ['done', shown(sizeIfLong(end.bytes) ?? `"${shownBytes(end.bytes, replyCharsMax)}"`)];
     case 'null':
       return ['done', '(nil)'];
     case 'array':

@@ -1,6 +1,6 @@
 /** Searches the key-value store for keys with a prefix, yielding regularly so that the node is not blocked. */
 
-import { type ByteString, printable } from '../base/index.ts';
+import { type ByteString, shownBytes, toUtf8 } from '../base/index.ts';
 import { foundCharsMax, type KeysAnswer } from '../control/index.ts';
 import type { Store } from '../kv/index.ts';
 import { sizeIfLong } from './log-lines.ts';
@@ -14,13 +14,14 @@ const keysPerSlice = 256;
  */
 export function* findKeys(
   store: Store,
-  prefix: ByteString,
+  prefix: string,
   max: number,
 ): Generator<undefined, KeysAnswer, undefined> {
   const lowest = new LowestKeys(max);
+  const start = toUtf8(prefix);
   let scanned = 0;
   for (const key of store.keys()) {
-    if (key.startsWith(prefix)) lowest.add(key);
+    if (key.startsWith(start)) lowest.add(key);
     scanned += 1;
     if (scanned % keysPerSlice === 0) yield;
   }
@@ -38,9 +39,9 @@ export function shownPairOf(
   if (value === undefined) return [];
   const shown =
     typeof value === 'string'
-      ? (sizeIfLong(value) ?? printable(value, charsMax.value))
+      ? (sizeIfLong(value) ?? shownBytes(value, charsMax.value))
       : `(${value.type} of ${value.size})`;
-  return [{ key: printable(key, charsMax.key), value: shown }];
+  return [{ key: shownBytes(key, charsMax.key), value: shown }];
 }
 
 /** Collects the lowest `max` of many keys, and holds at most twice as many at a time. */

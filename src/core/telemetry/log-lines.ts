@@ -3,7 +3,7 @@
  * node/runtime/telemetry/log-text.ts.
  */
 
-import { type ByteString, printable } from '../base/index.ts';
+import { type ByteString, shownBytes } from '../base/index.ts';
 import { hiddenText, publicWordCount } from '../control/index.ts';
 import {
   type Command,
@@ -128,7 +128,7 @@ function keysText([name = '', ...args]: readonly ByteString[], argCount: number)
 }
 
 function argumentText(argument: ByteString): string {
-  return sizeIfLong(argument) ?? printable(argument, argumentCharsMax);
+  return sizeIfLong(argument) ?? shownBytes(argument, argumentCharsMax);
 }
 
 /** Describes a long string by its size, because reading its first bytes may make V8 copy all of it. Otherwise null. */

@@ -1,6 +1,6 @@
 /** Lists the keys in database 0 of a real Redis server, for the UIs and for lessons. */
 
-import { LetoError, printable } from '../../core/base/index.ts';
+import { LetoError, shownBytes, toUtf8 } from '../../core/base/index.ts';
 import { foundCharsMax, type KeysAnswer } from '../../core/control/index.ts';
 import { itemsIn, stringIn } from '../../node/client/index.ts';
 import type { RedisHost } from './redis-host.ts';
@@ -17,7 +17,7 @@ export async function scanKeys(host: RedisHost, prefix: string, max: number): Pr
     const why = host.state === 'running' ? 'busy; try again' : host.state;
     throw new LetoError('LETO_NODE_STATE', `${host.id} is ${why}`);
   };
-  const pattern = `${prefix.replace(/[\\*?[\]]/g, '\\$&')}*`;
+  const pattern = `${toUtf8(prefix).replace(/[\\*?[\]]/g, '\\$&')}*`;
   const found = new Set<string>();
   let cursor = '0';
   for (let scan = 0; scan < scansMax && (scan === 0 || cursor !== '0'); scan += 1) {
@@ -34,8 +34,8 @@ export async function scanKeys(host: RedisHost, prefix: string, max: number): Pr
   const replies = reads.length === 0 ? [] : await ask(reads);
   const pairs = first.flatMap((key, at) => {
     const [type, start] = [stringIn(replies[2 * at]), stringIn(replies[2 * at + 1])];
-    const value = type === 'string' ? printable(start, foundCharsMax.value) : `(${type})`;
-    return type === 'none' ? [] : [{ key: printable(key, foundCharsMax.key), value }];
+    const value = type === 'string' ? shownBytes(start, foundCharsMax.value) : `(${type})`;
+    return type === 'none' ? [] : [{ key: shownBytes(key, foundCharsMax.key), value }];
   });
   return { pairs, count: found.size };
 }

@@ -1,6 +1,6 @@
 /** The engine for remote `leto` processes. It connects as a Redis client, so it sees only what a client can query. */
 
-import { assert, LetoError } from '../../core/base/index.ts';
+import { assert, LetoError, shownBytes } from '../../core/base/index.ts';
 import {
   type Address,
   type Answers,
@@ -166,12 +166,15 @@ class RemoteEngine implements ClusterEngine {
   }
 }
 
+/** How much of an entry's command is shown, whatever a node sends. */
+const commandBytesMax = 200;
+
 function entryIn(reply: RespReply): LogEntryView {
   const [index, term, command, state] = itemsIn(reply);
   return {
     index: integerIn(index),
     term: integerIn(term),
-    command: printableReply(stringIn(command)),
+    command: shownBytes(stringIn(command), commandBytesMax),
     committed: stringIn(state) !== 'uncommitted',
     applied: stringIn(state) === 'applied',
   } as LogEntryView;

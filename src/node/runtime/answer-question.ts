@@ -5,7 +5,6 @@
 
 import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
-import type { ByteString } from '../../core/base/index.ts';
 import {
   hiddenText,
   type KeysAnswer,
@@ -32,11 +31,7 @@ export async function answerQuestion(
 const sliceMsMax = 2;
 
 /** Finds up to `max` keys with `prefix`. Yields to the event loop, so a large store does not block the node. */
-export async function searchKeys(
-  store: Store,
-  prefix: ByteString,
-  max: number,
-): Promise<KeysAnswer> {
+export async function searchKeys(store: Store, prefix: string, max: number): Promise<KeysAnswer> {
   const search = findKeys(store, prefix, max);
   let endMs = performance.now() + sliceMsMax;
   for (;;) {

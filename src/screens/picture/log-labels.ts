@@ -1,7 +1,9 @@
 /** Distributes the spare width of the log grid among columns, to label entries with their commands. */
 
 import type { NodeView } from '../../core/control/index.ts';
+import { cut } from './fit-text.ts';
 import { isFold, type LogGrid } from './log-grid.ts';
+import { widthOf } from './text-width.ts';
 
 /** Returns the text of a log entry's command or membership change. Null while the entry's content is unknown. */
 export type CommandOf = (index: number, term: number, holder?: NodeView) => string | null;
@@ -30,19 +32,19 @@ export const isMemberChange = (command: string) => /^[+-]\w/.test(command);
 /** Returns a command's label, without the session prefix and "(forwarded)" suffix that `leto-cluster why` shows. */
 function longForm(command: string): string {
   const bare = command.replace(/^session .*? #\d+: | \(forwarded\)$/g, '');
-  return cutTo(bare.replace(backgroundWrite, 'w#'), longCharsMax);
+  return cut(bare.replace(backgroundWrite, 'w#'), longCharsMax);
 }
 
 /** Returns a command's label with its session id and serial number, if they fit, so that retries can be recognized. */
 function numberedForm(command: string): string {
   const numbered = command.replace(/^session | \(forwarded\)$/g, '');
-  return numbered !== command && numbered.length <= longCharsMax ? numbered : longForm(command);
+  return numbered !== command && widthOf(numbered) <= longCharsMax ? numbered : longForm(command);
 }
 
 /** `SET x 3` becomes `x=3`, and `+n4 voter` becomes `+n4`. */
 export function shortForm(command: string): string {
   if (isMemberChange(command)) return command.replace(/ (voter|learner)/g, '');
-  return cutTo(longForm(command).replace(/^SET (\S+) /, '$1='), shortCharsMax);
+  return cut(longForm(command).replace(/^SET (\S+) /, '$1='), shortCharsMax);
 }
 
 /** Returns the label of a large cell, which keeps a request's serial number and a new member's kind. */
@@ -50,10 +52,6 @@ export function slideCommand(command: string): string {
   const serial = /^session .*? (#\d+): /.exec(command)?.[1];
   if (serial) return `${serial} ${longForm(command).split(' ')[0]}`;
   return isMemberChange(command) ? command : shortForm(command);
-}
-
-function cutTo(text: string, charsMax: number): string {
-  return text.length > charsMax ? `${text.slice(0, charsMax - 1)}…` : text;
 }
 
 /** Labels the log grid's cells with commands. `charsSpare` is the width left after drawing the term numbers. */
@@ -107,7 +105,7 @@ function charsFor(
   form: Form,
 ): number {
   const column = commands[at] ?? [];
-  const length = Math.max(0, ...column.map((command) => form(command ?? '').length));
+  const length = Math.max(0, ...column.map((command) => widthOf(form(command ?? ''))));
   if (length > 0) return length + 1;
   return column.includes(null) ? charsFor(commands, at - 1, form) : 0;
 }

@@ -5,7 +5,9 @@ import { test } from 'node:test';
 import {
   badOption,
   shortened,
+  shownBytes,
   shownLimits,
+  toUtf8,
   withEscapedControls,
   withVisibleControls,
 } from '../../../src/core/base/index.ts';
@@ -42,4 +44,21 @@ test('JSON still parses to the same value after its control characters are escap
   const json = withEscapedControls(JSON.stringify({ text }, null, 2));
   assert.equal(withVisibleControls(json, '\n'), json);
   assert.deepEqual(JSON.parse(json), { text });
+});
+
+test('valid UTF-8 is shown as it was typed, and control characters and other bytes as dots', () => {
+  for (const text of ['Zoë', 'Ελλάδα', '山田', '👨‍👩‍👧', 'שלום'])
+    assert.equal(shownBytes(toUtf8(text), 64), text);
+  assert.equal(shownBytes(toUtf8('ë\x1b[2J\x9b\u202e\u2066\n'), 64), 'ë.[2J....');
+  // Latin-1, an overlong escape character, and a surrogate.
+  for (const bytes of ['\xeb\xeb\xeb', '\xe0\x80\x9b', '\xed\xa0\x80'])
+    assert.equal(shownBytes(`a${bytes}`, 64), 'a...');
+});
+
+test('a value that is cut inside a character loses only that character', () => {
+  const bytes = toUtf8('aë山😀');
+  assert.deepEqual(
+    Array.from({ length: 11 }, (_, bytesMax) => shownBytes(bytes, bytesMax)),
+    ['...', 'a...', 'a...', ...Array(3).fill('aë...'), ...Array(4).fill('aë山...'), 'aë山😀'],
+  );
 });

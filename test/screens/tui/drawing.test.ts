@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { stripVTControlCharacters } from 'node:util';
-import { widthOf } from '../../../src/screens/picture/fit-text.ts';
+import { widthOf } from '../../../src/screens/picture/index.ts';
 import { paintFor } from '../../../src/screens/tui/terminal/paint.ts';
 import { checkScreen } from './check-screen.ts';
 import { deadLeader, election, healthy, makeEvent, withEvents } from './fixtures.ts';

@@ -3,11 +3,12 @@ import { test } from 'node:test';
 import {
   cut,
   cutStart,
+  phaseText,
+  timeOfDay,
   widthOf,
   wrap,
   wrapIndented,
-} from '../../../src/screens/picture/fit-text.ts';
-import { phaseText, timeOfDay } from '../../../src/screens/picture/index.ts';
+} from '../../../src/screens/picture/index.ts';
 import {
   addressOf,
   cutLine,

@@ -3,13 +3,13 @@
  * dropped from the log, and one for the latest entries that the node appended as leader.
  */
 
-import type { SharedMemory } from '../../base/index.ts';
+import { fromUtf8, type SharedMemory, toUtf8, utf8Start } from '../../base/index.ts';
 
 export const ringEntriesMax = 1000;
 /** The entry counter wraps around at this value, well before it would overflow an Int32. */
 const countMax = ringEntriesMax * 1_000_000;
-/** How many characters of a command are kept. They are printable ASCII. */
-const commandCharsMax = 240;
+/** How many bytes of a command's text are kept, as UTF-8. */
+const commandBytesMax = 240;
 /** The numbers stored per entry: index, term, client port, reply kind and command length. */
 const columns = 5;
 
@@ -25,7 +25,7 @@ interface RingEntry {
 const countBytes = 8;
 const numbersBytes = ringEntriesMax * columns * Float64Array.BYTES_PER_ELEMENT;
 
-export const entryRingBytes = countBytes + numbersBytes + ringEntriesMax * commandCharsMax;
+export const entryRingBytes = countBytes + numbersBytes + ringEntriesMax * commandBytesMax;
 
 /** A ring buffer of log entries in shared memory. Safe for one writer thread and any number of readers. */
 export class EntryRing {
@@ -37,7 +37,7 @@ export class EntryRing {
     this.#count = new Int32Array(memory, offset, 1);
     this.#numbers = new Float64Array(memory, offset + countBytes, ringEntriesMax * columns);
     const commandsAt = offset + countBytes + numbersBytes;
-    this.#commands = new Uint8Array(memory, commandsAt, ringEntriesMax * commandCharsMax);
+    this.#commands = new Uint8Array(memory, commandsAt, ringEntriesMax * commandBytesMax);
   }
 
   /** How many log entries were added to the ring buffer, including those since overwritten. */
@@ -48,10 +48,11 @@ export class EntryRing {
   add({ index, term, command, port, reply }: RingEntry): void {
     const { count } = this;
     const place = count % ringEntriesMax;
-    const length = Math.min(command.length, commandCharsMax);
+    const bytes = utf8Start(toUtf8(command), commandBytesMax);
+    const { length } = bytes;
     this.#numbers.set([index, term, port, reply, length], place * columns);
     for (let at = 0; at < length; at += 1) {
-      this.#commands[place * commandCharsMax + at] = command.charCodeAt(at);
+      this.#commands[place * commandBytesMax + at] = bytes.charCodeAt(at);
     }
     Atomics.store(this.#count, 0, (count + 1) % countMax);
   }
@@ -74,8 +75,8 @@ export class EntryRing {
   #at(place: number): RingEntry {
     const numbers = this.#numbers.slice(place * columns, (place + 1) * columns);
     const [index = 0, term = 0, port = 0, reply = 0, length = 0] = numbers;
-    const start = place * commandCharsMax;
-    const command = String.fromCharCode(...this.#commands.slice(start, start + length));
-    return { index, term, command, port, reply };
+    const start = place * commandBytesMax;
+    const bytes = String.fromCharCode(...this.#commands.slice(start, start + length));
+    return { index, term, command: fromUtf8(bytes) ?? '', port, reply };
   }
 }

@@ -1,6 +1,6 @@
 /** Formats the lines of a node's text log: events, connections and commands. They never contain stored values. */
 
-import { printable, unreachable } from '../../../core/base/index.ts';
+import { shownBytes, unreachable } from '../../../core/base/index.ts';
 import type { NodeId } from '../../../core/control/index.ts';
 import type { NodeActivity } from '../../server/index.ts';
 
@@ -25,5 +25,5 @@ export function activityText(id: NodeId, activity: NodeActivity): string {
 
 function commandText({ name, key }: Extract<NodeActivity, { readonly type: 'command' }>): string {
   if (name === null) return 'an unknown command';
-  return key === null ? name : `${name} ${printable(key, keyCharsMax)}`;
+  return key === null ? name : `${name} ${shownBytes(key, keyCharsMax)}`;
 }

@@ -9,6 +9,7 @@ import {
   okReply,
   type Reply,
   syntaxErrorReply,
+  toUtf8,
 } from '../../../core/base/index.ts';
 import {
   followerModes,
@@ -242,7 +243,7 @@ function showLog({ node }: CommandContext, args: Args): Reply {
       arrayReply([
         integerReply(entry.index),
         integerReply(entry.term),
-        bulkReply(describeEntry(entry, node.settings.hideValues)),
+        bulkReply(toUtf8(describeEntry(entry, node.settings.hideValues))),
         bulkReply(stateOf(entry.index, raft.lastApplied, raft.commitIndex)),
       ]),
     ),

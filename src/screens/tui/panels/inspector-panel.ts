@@ -4,7 +4,7 @@
  */
 
 import { type Capabilities, isSupported, type NodeView } from '../../../core/control/index.ts';
-import { cut, pluralize } from '../../picture/index.ts';
+import { cut, pluralize, widthOf } from '../../picture/index.ts';
 import { type Inspection, type Scene, selectedNode } from '../scene.ts';
 import type { Line } from '../terminal/paint.ts';
 import { cutLine, headLine, oneLine, quiet, spread, strong } from '../text/format.ts';
@@ -119,7 +119,7 @@ type Pair = NonNullable<Inspection['keys']>['pairs'][number];
 /** Renders `key = value`, truncating the key so that the value gets at least half of the line. */
 function pairLine({ key, value }: Pair, columns: number): Line {
   const name = cut(oneLine(key), Math.floor(columns / 2) - 3);
-  const text = cut(oneLine(value), columns - name.length - 3);
+  const text = cut(oneLine(value), columns - widthOf(name) - 3);
   return [strong(name), quiet(' = '), { text }];
 }
 

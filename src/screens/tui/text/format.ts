@@ -34,9 +34,12 @@ export function portOf({ respPort }: NodeView): string {
   return respPort === null ? noValue : `:${respPort}`;
 }
 
-/** Replaces line breaks, tabs and control characters with spaces, so untrusted text cannot corrupt the screen. */
+/**
+ * Replaces line breaks, tabs and control characters with spaces, so untrusted text cannot corrupt the screen. Joiners
+ * and tags stay, because they are parts of emoji and of Persian words.
+ */
 export function oneLine(text: string): string {
-  return text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\s]+/gu, ' ').trim();
+  return text.replace(/[[\p{Cc}\p{Cf}\s]--[\p{Join_Control}\u{e0020}-\u{e007f}]]+/gv, ' ').trim();
 }
 
 export function lengthOf(line: Line): number {
