@@ -42,14 +42,22 @@ ${topicSections()}
 | --- | --- |
 | A choice of node or fault | A digit picks an option. Or move with the arrow keys and press \`Enter\`. \`Esc\` cancels. |
 | A confirmation | \`y\` confirms, and any other key cancels. |
-| A line of text | \`Enter\` submits it, \`Ctrl-U\` clears it and \`Esc\` cancels. After \`:\`, \`Tab\` completes and \`↑\` \`↓\` recall earlier commands. |
+| A line of text | \`Enter\` submits it and \`Esc\` cancels. After \`:\`, \`Tab\` completes, and \`↑\` \`↓\` or \`Ctrl-P\` \`Ctrl-N\` recall earlier commands. |
+
+A line of text is edited as in a shell:
+
+| Distance | Move left, right | Delete left, right |
+| --- | --- | --- |
+| A character | \`←\` \`→\`, or \`Ctrl-B\` \`Ctrl-F\` | \`Backspace\`, and \`Delete\` or \`Ctrl-D\` |
+| A word | \`Ctrl-←\` \`Ctrl-→\`, or \`Alt-b\` \`Alt-f\` | \`Alt-Backspace\` \`Alt-d\`; \`Ctrl-W\` deletes back to a space |
+| To the start or end | \`Home\` \`End\`, or \`Ctrl-A\` \`Ctrl-E\` | \`Ctrl-U\` \`Ctrl-K\` |
 
 After \`:\`, type a subcommand such as \`kill n1\`, or a Redis command for the selected node. \`n2> set a 1\` sends the command to n2
 instead, and \`5 x leader> incr a\` sends a command five times. Separate commands with \`;\` to send them on one connection.
 The page accepts the same lines.
 
-Pasted text does not count as keys: paste into a prompt, or paste a line that begins with \`:\`. Some terminals do not mark
-pasted text. In those, the UI guesses that characters which arrive together were pasted, so that a paste does not kill a node.
+Pasted text does not count as keys: paste into a prompt, or paste a line that begins with \`:\`. A prompt takes the first
+line of a paste, and holds 4,096 characters. Some terminals do not mark pasted text. In those, the UI guesses that characters which arrive together were pasted, so that a paste does not kill a node.
 
 ## Held messages
 

@@ -44,7 +44,7 @@ export {
   type PasswordOverride,
   passwordOverrideWarning,
 } from './events/password-override.ts';
-export { predictEvent } from './events/predict-event.ts';
+export { predictEvent, quietMsOf } from './events/predict-event.ts';
 export { checkDiskIntent, checkTimeIntent } from './intents/check-intent.ts';
 export {
   defaultClusterName,

@@ -151,6 +151,8 @@ export interface ChoicePrompt {
 export interface TextPrompt {
   readonly type: 'filter' | 'prefix' | 'partition' | 'command';
   readonly text: string;
+  /** The cursor's position, as an index into `text`. */
+  readonly cursor: number;
   /** The text being typed, restored when the user returns from browsing the command history. */
   readonly draft: string;
   /** How many commands back the user has browsed in the command history. 0 is the new text being typed. */

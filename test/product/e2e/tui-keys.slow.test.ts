@@ -202,7 +202,7 @@ test(
 );
 
 test(
-  'pressing "[" or "]" changes the cluster\'s clock speed, Space stops the clock, "S" starts it, and "n" steps to the next message or timer',
+  'pressing "[" or "]" changes the cluster\'s clock speed, Space stops the clock, "S" starts it, "n" steps to the next message or timer, and "f" to the next notable event',
   options,
   async () => {
     const speed = (wanted: number) => tui.until((view) => view.speed === wanted);
@@ -214,6 +214,9 @@ test(
     await speed(0);
     await tui.until(({ held }) => held.length > 0);
     await step();
+    const id = follower();
+    await tui.perform(`timeout ${id}`, ':', `timeout ${id}`, 'Enter');
+    await tui.waitForScreen(/\n n\d (refused|voted|is a candidate) /, 'f');
     await tui.perform('speed 1', 'S');
     await speed(1);
   },

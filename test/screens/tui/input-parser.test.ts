@@ -25,9 +25,9 @@ test('a bracketed paste is parsed as one paste, however it is split across reads
   assert.deepEqual(inputsOf(...pasted), [paste]);
 });
 
-test('a paste is truncated to 4096 characters', () => {
+test('a paste is truncated to 8192 characters', () => {
   const [paste] = inputsOf('\x1b[200~', 'x'.repeat(100_000), 'x'.repeat(100_000), '\x1b[201~');
-  assert.equal(paste?.type === 'paste' && paste.text.length, 4096);
+  assert.equal(paste?.type === 'paste' && paste.text.length, 8192);
 });
 
 test('a paste is truncated while it arrives, so one without an end marker does not keep growing', () => {

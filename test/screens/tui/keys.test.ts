@@ -13,7 +13,11 @@ for (const [sequences, name] of [
   [['\x1b[F', '\x1b[4~', '\x1b[8~'], 'End'],
   [['\x1bOM'], 'Enter'],
   [['\x1b[Z'], 'Shift-Tab'],
-  [['\x1b[3~'], 'Backspace'],
+  [['\x1b[3~'], 'Delete'],
+  [['\x1b[1;5D', '\x1b[1;3D'], 'Ctrl-←'],
+  [['\x1b[1;5C', '\x1b[1;3C'], 'Ctrl-→'],
+  [['\x1bb'], 'Alt-b'],
+  [['\x1b\x7f'], 'Alt-Backspace'],
   [['\x1b[15~', '\x1b[I', '\x1b[?1;2u'], null],
 ] as const) {
   test(`terminal escape sequences for ${name ? `the ${name} key are recognized` : 'unsupported keys are not mapped to any key'}`, () => {

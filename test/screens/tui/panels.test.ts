@@ -128,6 +128,7 @@ test('the command prompt shows the end of a typed command that is wider than the
   const prompt = {
     type: 'command',
     text: `a${'b'.repeat(98)}c`,
+    cursor: 100,
     draft: '',
     historyOffset: 0,
   } as const;

@@ -89,7 +89,7 @@ test('during replay, keys that only change the display work as they do on a live
 test('keys typed into a prompt do not control the playback', () => {
   const filter: UiState = {
     ...initialUi,
-    prompt: { type: 'filter', text: '', draft: '', historyOffset: 0 },
+    prompt: { type: 'filter', text: '', cursor: 0, draft: '', historyOffset: 0 },
   };
   const { calls, decision } = press('n', filter);
   assert.deepEqual(calls, []);

@@ -28,3 +28,16 @@ export function predictEvent({ event, node, text }: ClusterEvent): string | null
   const rest = text.slice(start.length).replace('and votes for', 'and vote for');
   return `${node} ${futureVerb} ${rest}`;
 }
+
+/** How long to look for an event before deeming the cluster idle: in election timeouts, with a minimum in ms. */
+const horizon = { timeouts: 4, msMin: 3000 };
+
+interface Timed {
+  readonly report: { readonly electionTimer: { readonly timeoutMs: number } | null } | null;
+}
+
+/** Returns how much of a cluster's time must pass without a notable event before it counts as idle. */
+export function quietMsOf({ nodes }: { readonly nodes: readonly Timed[] }): number {
+  const timeouts = nodes.map(({ report }) => report?.electionTimer?.timeoutMs ?? 0);
+  return Math.max(horizon.msMin, horizon.timeouts * Math.max(0, ...timeouts));
+}

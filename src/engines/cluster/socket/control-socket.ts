@@ -103,8 +103,9 @@ export class ControlSocket {
   #registerHandlers(connection: MessageConnection, feed: ControlFeed): void {
     connection.onRequest(methods().versions, () => ownVersions);
     connection.onRequest(methods().status, () => this.#respond((cluster) => cluster.status()));
+    // The changes go ahead of the answer, so that an attached UI knows what its action did.
     connection.onRequest(methods().dispatch, (intent) =>
-      this.#respond((cluster) => cluster.dispatch(intent)),
+      this.#respond((cluster) => cluster.dispatch(intent)).finally(() => feed.flushChanges()),
     );
     connection.onRequest(methods().waitForReady, (timeoutMs) =>
       this.#respond((cluster) => cluster.waitForReady(timeoutMs).then(() => cluster.status())),

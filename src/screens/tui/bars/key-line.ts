@@ -72,6 +72,7 @@ function hintsOf(scene: Scene): readonly string[] {
     ...offered(scene, [
       ['step', 'step', view.speed === 0],
       ['stopTime', 'resume', view.speed === 0],
+      ['fastForward', 'next event', view.speed === 0],
     ]),
     ...panelHints(scene),
     ...offered(scene, [

@@ -2,9 +2,10 @@
 
 import { unreachable } from '../../../core/base/index.ts';
 import { type ClusterView, isOutdated, namesNode, typedVerb } from '../../../core/control/index.ts';
-import { cutStart, pluralize, wrap } from '../../picture/index.ts';
+import { pluralize, wrap } from '../../picture/index.ts';
 import { completionsOf, isForNode } from '../input/decide-command.ts';
 import { digitOf, groupsOf } from '../input/decide-prompt.ts';
+import type { EditedLine } from '../input/line-editor.ts';
 import { needsDiskRepair } from '../panels/node-summary.ts';
 import {
   type ChoicePrompt,
@@ -17,14 +18,21 @@ import {
 } from '../scene.ts';
 import type { Line, Span } from '../terminal/paint.ts';
 import { alert, oneLine, quiet, strong } from '../text/format.ts';
+import { endCursor, typedLine } from './typed-line.ts';
 
 const linesMax = 3;
 
-/** Returns the open prompt, or else the latest note, or else why a node has crashed. Empty if there is none of them. */
+/** Returns the open prompt below any failure, or else the latest note, or else why a node has crashed, or nothing. */
 export function statusLines(scene: Scene, columns: number): Line[] {
-  const { prompt } = scene.ui;
-  if (prompt) return [promptLine(scene, prompt, columns)];
-  const note = scene.ui.note ?? errorNote(scene);
+  const { prompt, note } = scene.ui;
+  if (prompt) {
+    const failure = note?.isFailure ? [[alert(oneLine(note.text))]] : [];
+    return [...failure, promptLine(scene, prompt, columns)];
+  }
+  return noteLines(note ?? errorNote(scene), columns);
+}
+
+function noteLines(note: StatusNote | null, columns: number): Line[] {
   if (!note) return [];
   return wrap(oneLine(note.text), columns, linesMax).map((text) => [
     note.isFailure ? alert(text) : { text },
@@ -47,12 +55,12 @@ function promptLine({ view, ui }: Scene, prompt: Prompt, columns: number): Line 
   switch (prompt.type) {
     case 'remove': {
       const text = `remove ${prompt.node} from the cluster? its data is kept (y/N) `;
-      return [strong(text), cursor];
+      return [strong(text), endCursor];
     }
     case 'quit': {
       const keys = pluralize(keysWritten(ui, view), 'key');
       const text = `stop the cluster? its data is temporary: ${keys} will be lost (y/N) `;
-      return [strong(text), cursor];
+      return [strong(text), endCursor];
     }
     case 'cut':
       return choiceLine(`cut or heal link ${prompt.node} to:`, prompt);
@@ -65,44 +73,44 @@ function promptLine({ view, ui }: Scene, prompt: Prompt, columns: number): Line 
     case 'disk':
       return choiceLine(`set the disk of ${prompt.node} to:`, prompt);
     case 'command':
-      return commandLine(view, ui, prompt.text, columns);
+      return commandLine(view, ui, prompt, columns);
     case 'partition':
-      return partitionLine(view, prompt.text, columns);
+      return partitionLine(view, prompt, columns);
     case 'filter':
-      return typedLine('filter events: ', prompt.text, columns);
+      return typedLine('filter events: ', prompt, columns);
     case 'prefix':
-      return typedLine('keys with prefix: ', prompt.text, columns);
+      return typedLine('keys with prefix: ', prompt, columns);
     default:
       return unreachable(prompt);
   }
 }
 
-function commandLine(view: ClusterView, ui: UiState, text: string, columns: number): Line {
-  if (namesNode(text)) return typedLine(':', text.replace(/^:/, ''), columns);
-  if (isForNode(text)) {
-    return typedLine(`${selectedNode(view, ui)?.id ?? ''}> `, text.replace(/^>/, ''), columns);
-  }
-  const typed = typedLine('leto-cluster ', typedVerb(text) ?? text, columns);
-  return [...typed, quiet(` ${completionsOf(text, view).join(' ')}`)];
+function commandLine(view: ClusterView, ui: UiState, line: EditedLine, columns: number): Line {
+  const { text } = line;
+  // The label stands for the start of the text, such as `>`, unless the cursor is in that start.
+  const labelled = (label: string, rest: string) => {
+    const cursor = line.cursor - (text.length - rest.length);
+    return cursor < 0
+      ? typedLine(':', line, columns)
+      : typedLine(label, { text: rest, cursor }, columns);
+  };
+  if (namesNode(text)) return labelled(':', text.replace(/^:/, ''));
+  if (isForNode(text))
+    return labelled(`${selectedNode(view, ui)?.id ?? ''}> `, text.replace(/^>/, ''));
+  const typed = labelled('leto-cluster ', typedVerb(text) ?? text);
+  const completions = line.cursor === text.length ? completionsOf(text, view) : [];
+  return completions.length === 0 ? typed : [...typed, quiet(` ${completions.join(' ')}`)];
 }
 
 /** Renders the partition prompt with a preview of the groups. Nodes that are not named form one extra group. */
-function partitionLine({ nodes }: ClusterView, text: string, columns: number): Line {
-  const groups = groupsOf(text);
+function partitionLine({ nodes }: ClusterView, line: EditedLine, columns: number): Line {
+  const groups = groupsOf(line.text);
   const named = groups.flat();
   const others = nodes.flatMap(({ id }) => (named.includes(id) ? [] : id));
   const all = [...groups, others].filter((group) => group.length > 0);
   const hint =
     groups.length === 0 ? 'for example 12 345' : all.map((it) => it.join(',')).join(' | ');
-  return [...typedLine('groups: ', text, columns), quiet(`  ${hint}`)];
-}
-
-const cursor: Span = { text: '_', tone: 'accent' };
-
-/** Renders a label, the typed text and the cursor. Long text is truncated at the start. */
-function typedLine(label: string, text: string, columns: number): Line {
-  const shown = cutStart(text, columns - label.length - 1);
-  return [strong(label), { text: shown }, cursor];
+  return [...typedLine('groups: ', line, columns), quiet(`  ${hint}`)];
 }
 
 /** Renders a menu. The selected option is in brackets, so that it can be recognized without colour. */

@@ -14,6 +14,7 @@ import { diskChoices } from '../../picture/index.ts';
 import type { ChoicePrompt, TextPrompt, UiState } from '../scene.ts';
 import { isChar } from '../terminal/keys.ts';
 import { complete, decideCommand } from './decide-command.ts';
+import { type EditedLine, editLine, withCursorAtEnd, withInserted } from './line-editor.ts';
 import { dispatchIntent, refuse, type UiDecision, updateUi } from './ui-decision.ts';
 
 export function decidePrompt(key: string, ui: UiState, view: ClusterView): UiDecision {
@@ -91,34 +92,41 @@ function intentOf(
   return { type: 'cut', from: node, to: other, oneWay };
 }
 
-export const emptyPrompt: Omit<TextPrompt, 'type'> = { text: '', draft: '', historyOffset: 0 };
+/** Returns a prompt that holds `text`, with the cursor after it. */
+export function textPrompt(type: TextPrompt['type'], text = ''): TextPrompt {
+  return { type, ...withCursorAtEnd(text), draft: text, historyOffset: 0 };
+}
 
 /** The maximum length of a typed text. It is longer than any command typed by hand. */
 const promptCharsMax = 4096;
 
 function edit(key: string, prompt: TextPrompt, ui: UiState, view: ClusterView): UiDecision {
+  // Backspace closes an empty prompt, as in vi.
+  if (key === 'Backspace' && prompt.text === '') return updateUi(ui, { prompt: null });
   switch (key) {
     case 'Esc':
       return updateUi({ ...ui, ...filterChange(prompt, '') }, { prompt: null });
     case 'Enter':
       return submit(prompt, { ...ui, prompt: null }, view);
-    case 'Backspace':
-      // Backspace closes an empty prompt, as in vi.
-      if (prompt.text === '') return updateUi(ui, { prompt: null });
-      return withText(ui, prompt, [...prompt.text].slice(0, -1).join(''));
-    case 'Ctrl-U':
-      return withText(ui, prompt, '');
     case 'Tab':
-      return prompt.type === 'command'
-        ? withText(ui, prompt, complete(prompt.text, view))
-        : updateUi(ui, {});
+      return withLine(ui, prompt, prompt.type === 'command' ? completed(prompt, view) : prompt);
     case '↑':
+    case 'Ctrl-P':
       return recallHistory(ui, prompt, 1);
     case '↓':
+    case 'Ctrl-N':
       return recallHistory(ui, prompt, -1);
-    default:
-      return isChar(key) ? withText(ui, prompt, prompt.text + key) : updateUi(ui, {});
+    default: {
+      const line = isChar(key) ? withInserted(prompt, key) : editLine(prompt, key);
+      return withLine(ui, prompt, line ?? prompt);
+    }
   }
+}
+
+/** Completes the word before the cursor. */
+function completed({ text, cursor }: EditedLine, view: ClusterView): EditedLine {
+  const after = { text: text.slice(cursor), cursor: 0 };
+  return withInserted(after, complete(text.slice(0, cursor), view));
 }
 
 /**
@@ -127,23 +135,25 @@ function edit(key: string, prompt: TextPrompt, ui: UiState, view: ClusterView): 
  */
 export function decidePaste(text: string, ui: UiState): UiDecision {
   const { prompt } = ui;
-  const line = text.split(/[\r\n]+/).find((one) => one.trim() !== '') ?? '';
+  const [line = '', ...others] = text.split(/[\r\n]+/).filter((one) => one.trim() !== '');
   if (prompt && 'text' in prompt) {
-    return withText(ui, prompt, prompt.text + line.replace(/\p{Cc}/gu, ' '));
+    const warning = { text: 'only the first of the pasted lines was taken', isFailure: true };
+    const warned = others.length > 0 ? { ...ui, note: warning } : ui;
+    return withLine(warned, prompt, withInserted(prompt, line.replace(/\p{Cc}/gu, ' ')));
   }
   if (prompt) return updateUi(ui, {});
-  if (line.trimStart().startsWith(':') && !ui.isHelpOpen) {
-    const opened = { ...ui, prompt: { ...emptyPrompt, type: 'command' } } as const;
-    return decidePaste(line.trimStart().slice(1), opened);
-  }
+  if (line.trimStart().startsWith(':') && !ui.isHelpOpen)
+    return decidePaste(text.trimStart().slice(1), { ...ui, prompt: textPrompt('command') });
   return refuse(ui, 'pasted text does nothing here; to paste a command, press : first');
 }
 
-function withText(ui: UiState, prompt: TextPrompt, text: string): UiDecision {
-  if (text.length > promptCharsMax) return updateUi(ui, {});
+function withLine(ui: UiState, prompt: TextPrompt, { text, cursor }: EditedLine): UiDecision {
+  if (text === prompt.text) return updateUi(ui, { prompt: { ...prompt, cursor } });
+  if (text.length > promptCharsMax)
+    return refuse(ui, `a line holds at most ${promptCharsMax} characters`);
   return updateUi(
     { ...ui, ...filterChange(prompt, text) },
-    { prompt: { ...prompt, text, draft: text, historyOffset: 0 } },
+    { prompt: { ...textPrompt(prompt.type, text), cursor } },
   );
 }
 
@@ -172,5 +182,5 @@ function recallHistory(ui: UiState, prompt: TextPrompt, step: 1 | -1): UiDecisio
   const historyOffset = Math.max(0, Math.min(prompt.historyOffset + step, history.length));
   const recalled = history[history.length - historyOffset] ?? '';
   const text = historyOffset === 0 ? prompt.draft : recalled;
-  return updateUi(ui, { prompt: { ...prompt, text, historyOffset } });
+  return updateUi(ui, { prompt: { ...prompt, ...withCursorAtEnd(text), historyOffset } });
 }

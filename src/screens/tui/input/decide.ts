@@ -20,7 +20,7 @@ import { closePanel, focusOn, focusOnNext, openPanel } from '../layout/focus.ts'
 import { openEntryHistory, scrollBy } from '../layout/scroll.ts';
 import { hasNodeRows, hasPanel, panelNames, selectedNode, type UiState } from '../scene.ts';
 import { decideHeld } from './decide-held.ts';
-import { decidePrompt, emptyPrompt } from './decide-prompt.ts';
+import { decidePrompt, textPrompt } from './decide-prompt.ts';
 import { dispatchIntent, quit, refuse, type UiDecision, updateUi } from './ui-decision.ts';
 
 /** Decides what a key does in the given state. `key` is a key name from terminal/keys.ts. */
@@ -79,14 +79,14 @@ const decisions: Readonly<Record<Exclude<KeyAction, DirectAction>, Decide>> = {
   remove: onSelectedNode((ui, { id }) => updateUi(ui, { prompt: { type: 'remove', node: id } })),
   cut: askForPeer('cut'),
   cutOneWay: askForPeer('cutOneWay'),
-  partition: (ui) => updateUi(ui, { prompt: { ...emptyPrompt, type: 'partition' } }),
+  partition: (ui) => updateUi(ui, { prompt: textPrompt('partition') }),
   link: askForPeer('link'),
   disk: onSelectedNode(askForFault),
+  fastForward: (ui) => ({ type: 'fastForward', ui: openPanel(ui, 'events') }),
   backgroundWrites: (ui) => updateUi(ui, { isWriting: !ui.isWriting }),
   explain: (ui, view) => updateUi(openEntryHistory(ui, view), {}),
-  command: (ui) => updateUi(ui, { prompt: { ...emptyPrompt, type: 'command' } }),
-  nodeCommand: (ui) =>
-    updateUi(ui, { prompt: { ...emptyPrompt, type: 'command', text: '>', draft: '>' } }),
+  command: (ui) => updateUi(ui, { prompt: textPrompt('command') }),
+  nodeCommand: (ui) => updateUi(ui, { prompt: textPrompt('command', '>') }),
   filter: askForFilter,
   help: (ui) => updateUi(ui, { isHelpOpen: true, helpTop: 0 }),
   back: (ui) => updateUi(ui, goBack(ui)),
@@ -159,7 +159,7 @@ function askForFault(ui: UiState, { id }: NodeView): UiDecision {
 function askForFilter(ui: UiState): UiDecision {
   const isInspector = ui.focus === 'inspector';
   const text = isInspector ? ui.prefix : ui.filter;
-  const prompt = { ...emptyPrompt, type: isInspector ? 'prefix' : 'filter', text } as const;
+  const prompt = textPrompt(isInspector ? 'prefix' : 'filter', text);
   return updateUi(isInspector ? ui : focusOn(ui, 'events'), { prompt });
 }
 

@@ -61,7 +61,7 @@ export function asWatcher(decision: UiDecision, ui: UiState): UiDecision {
 }
 
 function changesCluster(decision: UiDecision): boolean {
-  if (decision.type === 'dispatch' || decision.type === 'sendCommand') return true;
+  if (['dispatch', 'sendCommand', 'fastForward'].includes(decision.type)) return true;
   if (decision.type !== 'update') return false;
   const { prompt, isWriting } = decision.ui;
   const isForView = !prompt || prompt.type === 'filter' || prompt.type === 'prefix';

@@ -8,6 +8,7 @@ export type UiDecision =
   | { readonly type: 'update'; readonly ui: UiState }
   | { readonly type: 'dispatch'; readonly intent: Intent; readonly ui: UiState }
   | { readonly type: 'sendCommand'; readonly line: ClientLine; readonly ui: UiState }
+  | { readonly type: 'fastForward'; readonly ui: UiState }
   | { readonly type: 'redraw' | 'suspend' | 'quit' };
 
 /** Returns a response to user input that changes the UI state and leaves the cluster alone. */

@@ -30,16 +30,17 @@ export const attributesQuery = '\x1b[c';
 const pasteBegin = '\x1b[200~';
 const pasteEnd = '\x1b[201~';
 
-/** Pasted text is truncated to this length, which is longer than any command. */
-const pasteCharsMax = 4096;
+/** Pasted text is truncated to this length. A prompt takes less, so it refuses a line that has lost its end. */
+const pasteCharsMax = 8192;
 
 /** More characters than this in one read count as a paste, even if the terminal did not mark them as one. */
 const typedCharsMax = 32;
 
 const [bell, esc] = ['\x07', '\x1b'];
 const words = `\\][^${bell}${esc}]*`;
+/** Besides the usual sequences, this matches the keys with Alt that edit a line. */
 const sequence = new RegExp(
-  `^${esc}(?:\\[\\[?[0-?]*[ -/]*[@-~]|O[ -~]|${words}(?:${bell}|${esc}\\\\))`,
+  `^${esc}(?:\\[\\[?[0-?]*[ -/]*[@-~]|O[ -~]|[bdf\x7f]|${words}(?:${bell}|${esc}\\\\))`,
 );
 const unfinishedSequence = new RegExp(`^${esc}(?:\\[\\[?[0-?]*[ -/]*|O|${words}${esc}?)?$`);
 

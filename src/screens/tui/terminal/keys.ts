@@ -24,7 +24,7 @@ const namesOfFinals: Readonly<Record<string, string>> = {
 /** Maps the number in a key's escape sequence to the key's name: `\x1b[5~` is PageUp. */
 const namesOfNumbers: Readonly<Record<string, string>> = {
   1: 'Home',
-  3: 'Backspace',
+  3: 'Delete',
   4: 'End',
   5: 'PageUp',
   6: 'PageDown',
@@ -42,6 +42,9 @@ export function keyOfSequence(sequence: string): string | null {
   // Ignore the Linux console's function keys, such as `\x1b[[A`, which would be mistaken for arrow keys.
   if (sequence.startsWith('\x1b[[')) return null;
   const final = sequence.at(-1) ?? '';
+  // Terminals differ in whether Ctrl or Alt with an arrow is the key for a word.
+  if (/^.\[1;[35][CD]$/.test(sequence)) return `Ctrl-${namesOfFinals[final]}`;
+  if (/^.[bdf\x7f]$/.test(sequence)) return `Alt-${charName(final)}`;
   if (final !== '~') return namesOfFinals[final] ?? null;
   const number = /^.\[(\d+)/.exec(sequence)?.[1] ?? '';
   return namesOfNumbers[number] ?? null;

@@ -20,13 +20,16 @@ export interface Span {
   /** The text, such as a bracket, only substitutes for the fill, and becomes spaces where that can be drawn. */
   readonly standsForFill?: boolean;
   readonly isStruck?: boolean;
+  /** The character under a prompt's cursor. It is drawn in inverse video even without colours. */
+  readonly isCursor?: boolean;
 }
 
 export type Line = readonly Span[];
 
 export type Paint = (line: Line) => string;
 
-export const paintPlain: Paint = (line) => line.map(({ text }) => text).join('');
+export const paintPlain: Paint = (line) =>
+  line.map(({ text, isCursor }) => (isCursor ? `\x1b[7m${text}\x1b[27m` : text)).join('');
 
 /** Returns the painter for a terminal. `depth` is `stdout.getColorDepth()`, in bits per pixel. */
 export function paintFor(depth: number, theme: Theme): Paint {
@@ -79,7 +82,12 @@ function textStyle(span: Span, colours: Colours): Style {
   const colour = hasHue ? hueOf(span, colours).text : colours.tones[tone];
   // Without a colour of its own, the accent would look like any other text.
   const isBold = tone === 'strong' || (tone === 'accent' && !colour);
-  return [isBold ? bold : normal, colour ?? ownColour, ownBackground, notInverse];
+  return [
+    isBold ? bold : normal,
+    colour ?? ownColour,
+    ownBackground,
+    span.isCursor ? inverse : notInverse,
+  ];
 }
 
 /**
