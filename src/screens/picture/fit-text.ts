@@ -1,16 +1,6 @@
-/**
- * Measures, truncates and wraps text in terminal columns, for the terminal UI and for CLI output. string-width and
- * wrap-ansi would add 35 ms to the start, and take 4 to 100 times as long for the lines of the UI, which are not ASCII.
- */
+/** Truncates and wraps text in terminal columns, for the terminal UI and for CLI output. wrap-ansi is too slow. */
 
-/** Matches characters of string length 1 that are two terminal columns wide: East Asian ones, and some emoji. */
-const widePattern =
-  /[\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFE10-\uFE19\uFE30-\uFE6F\uFF01-\uFF60\uFFE0-\uFFE6]|(?=[\0-\uFFFF])\p{Emoji_Presentation}/gu;
-
-/** Returns an upper bound on a text's width in terminal columns; zero-width combining marks are counted too. */
-export function widthOf(text: string): number {
-  return text.length + (text.match(widePattern)?.length ?? 0);
-}
+import { fitsInto, graphemesOf, widthOf } from './text-width.ts';
 
 /** Returns the longest run of `chars`, from the first on, that fits into `columns`. */
 function charsThatFit(chars: Iterable<string>, columns: number): string[] {
@@ -26,13 +16,13 @@ function charsThatFit(chars: Iterable<string>, columns: number): string[] {
 
 /** Shortens a text to `columns`, ending with `…` when something was cut off. */
 export function cut(text: string, columns: number): string {
-  if (widthOf(text) <= columns) return text;
-  return columns <= 0 ? '' : `${charsThatFit(text, columns - 1).join('')}…`;
+  if (fitsInto(text, columns)) return text;
+  return columns <= 0 ? '' : `${charsThatFit(graphemesOf(text), columns - 1).join('')}…`;
 }
 
 export function cutStart(text: string, columns: number): string {
-  if (widthOf(text) <= columns) return text;
-  const end = charsThatFit([...text].reverse(), columns - 1).reverse();
+  if (fitsInto(text, columns)) return text;
+  const end = charsThatFit([...graphemesOf(text)].reverse(), columns - 1).reverse();
   return columns <= 0 ? '' : `…${end.join('')}`;
 }
 
@@ -49,8 +39,8 @@ export function wrap(
   if (columns <= 0) return [];
   const lines: string[] = [];
   let rest = text;
-  while (widthOf(rest) > columns && lines.length < linesMax - 1) {
-    const fitting = charsThatFit(rest, columns).join('').length || 1;
+  while (!fitsInto(rest, columns) && lines.length < linesMax - 1) {
+    const fitting = charsThatFit(graphemesOf(rest), columns).join('').length || 1;
     const space = rest.lastIndexOf(' ', fitting);
     const longWordEnd = keepsWords ? rest.indexOf(' ', fitting) : fitting;
     const end = space > 0 ? space : longWordEnd;

@@ -20,6 +20,7 @@ test('a prompt shows where its text will go, the groups that a partition would m
   const typing = (type: 'command' | 'partition', text: string) => ({
     type,
     text,
+    cursor: text.length,
     draft: '',
     historyOffset: 0,
   });

@@ -37,6 +37,7 @@ import type { TuiOptions } from '../tui-options.ts';
 import { actsOnSelected, decide } from './decide.ts';
 import { decideMouse } from './decide-mouse.ts';
 import { decidePaste } from './decide-prompt.ts';
+import { FastForward } from './fast-forward.ts';
 import { Inspector } from './inspector.ts';
 import { LogReader } from './log-reader.ts';
 import { asWatcher, decideAsWatcher, decideInPlayback } from './read-only.ts';
@@ -59,6 +60,7 @@ export class Controls implements ExternalStore<UiState> {
   readonly #inspector: Inspector;
   readonly #historyReader: HistoryReader;
   readonly #logReader: LogReader;
+  readonly #fastForward: FastForward;
   #ui: UiState;
   #isMarkShown = true;
   /** The last action on the cluster at the time when the status note was written. */
@@ -85,6 +87,7 @@ export class Controls implements ExternalStore<UiState> {
       if (entryHistory) this.#show({ ...this.#ui, entryHistory: { ...entryHistory, result } });
     });
     this.#logReader = new LogReader(ask, (commands) => this.#show({ ...this.#ui, commands }));
+    this.#fastForward = new FastForward(options.cluster, (next) => this.#setNote(next));
     this.#inspector = new Inspector(ask, (inspection) => {
       // Skip unchanged results: redrawing after every poll would double the idle CPU usage.
       if (isDeepStrictEqual(inspection, this.#ui.inspection)) return;
@@ -166,6 +169,7 @@ export class Controls implements ExternalStore<UiState> {
 
   /** Clears the status note once it may be untrue: after an action, perhaps from another terminal, or an election. */
   expireNote(): void {
+    if (this.#fastForward.isRunning) return;
     const { lastAct } = this.#view();
     // A lesson stops and steps time by itself, several times a second.
     const isLessonClock = this.#options.guide && /^(speed|step|run)/.test(lastAct?.verb ?? '');
@@ -180,6 +184,7 @@ export class Controls implements ExternalStore<UiState> {
     this.#inspector.watch(null);
     this.#historyReader.watch(null);
     this.#logReader.stop();
+    this.#fastForward.stop();
   }
 
   #decide(key: string): UiDecision {
@@ -197,6 +202,11 @@ export class Controls implements ExternalStore<UiState> {
   }
 
   #perform(decision: UiDecision): void {
+    if (decision.type === 'fastForward') {
+      this.#show(decision.ui);
+      void this.#fastForward.run();
+      return;
+    }
     if ('ui' in decision) this.#show(decision.ui);
     if (decision.type === 'dispatch') void this.#dispatch(decision.intent);
     else if (decision.type === 'sendCommand') void this.#sendCommand(decision.line);

@@ -3,12 +3,10 @@
  * advances the original to just before it. This needs determinism, so a real cluster cannot do it.
  */
 
-import { predictEvent } from '../../../../core/control/index.ts';
+import { predictEvent, quietMsOf } from '../../../../core/control/index.ts';
 import { actsMax, forkInSteps, type World } from '../../../../engines/world/index.ts';
 import { SlicedReplay } from './sliced-replay.ts';
 
-/** How far ahead to look for an event before deeming the cluster idle: in election timeouts, with a minimum in ms. */
-const horizon = { timeouts: 4, msMin: 3000 };
 /** The step by which the look-ahead copy of the simulation advances. */
 const lookStepMs = 50;
 /** The simulation speeds up if necessary, to reach the predicted event within this much real time. */
@@ -112,8 +110,7 @@ function goalOf({ world, fromMs, copying }: Approach): Approach['goal'] {
 
 /** Runs the simulation to its next notable event. Returns null if none occurs within a few election timeouts. */
 function nextTurningPoint(world: World, fromMs: number): TurningPoint | null {
-  const timeouts = world.view.nodes.map(({ report }) => report?.electionTimer?.timeoutMs ?? 0);
-  const endMs = world.nowMs + Math.max(horizon.msMin, horizon.timeouts * Math.max(0, ...timeouts));
+  const endMs = world.nowMs + quietMsOf(world.view);
   const found: { readonly atMs: number; readonly text: string }[] = [];
   // Run past the first event's millisecond, because other events may have the same timestamp.
   while (world.nowMs < (found[0] ? found[0].atMs + 1 : endMs)) {
