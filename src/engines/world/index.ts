@@ -4,11 +4,13 @@ export type { WorldOptions } from './options.ts';
 export { actsMax, type WorldAct, type WorldRecipe } from './recipe.ts';
 export {
   createWorld,
+  followWorld,
   forkInSteps,
   type MessageInFlight,
   passStoppedTime,
   replayInSteps,
   replayWorld,
+  showAsStopped,
   type World,
   type WorldReplay,
 } from './world.ts';

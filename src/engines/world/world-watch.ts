@@ -43,10 +43,16 @@ export class WorldWatch {
   #lastRequestOrder = 0;
   #wasReady = false;
   #heldText = '[]';
+  /** True while the viewer holds the world still, whatever its speed. */
+  looksStopped = false;
 
   constructor(cluster: WorldCluster, board: WorldBoard) {
     this.#cluster = cluster;
     this.#board = board;
+  }
+
+  get #isStopped(): boolean {
+    return this.looksStopped || this.#board.view.speed === 0;
   }
 
   timePasses(watchedMs: number): void {
@@ -126,13 +132,13 @@ export class WorldWatch {
     const rows = this.#rows.takeChanges();
     if (rows.length > 0) this.#board.publish({ type: 'rows', rows });
     for (const { id, telemetry, openRequests } of alive) {
-      const report = telemetry?.takeReport(openRequests.size, this.#board.view.speed === 0);
+      const report = telemetry?.takeReport(openRequests.size, this.#isStopped);
       if (report) this.#board.change(id, { report });
       const clientSide = telemetry?.clientNews.take();
       if (clientSide) this.#board.change(id, clientSide);
     }
     if (this.#watchedMs >= this.#trafficAtMs + trafficMsMin) this.#refreshTraffic(alive);
-    else if (this.#board.view.speed === 0) this.#refreshSteppedTraffic(alive);
+    else if (this.#isStopped) this.#refreshSteppedTraffic(alive);
     this.#refreshHeld();
   }
 
@@ -155,7 +161,7 @@ export class WorldWatch {
   }
 
   #refreshHeld(): void {
-    const held = this.#board.view.speed === 0 ? this.#heldEvents() : [];
+    const held = this.#isStopped ? this.#heldEvents() : [];
     const text = JSON.stringify(held);
     if (text === this.#heldText) return;
     this.#heldText = text;

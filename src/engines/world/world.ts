@@ -241,22 +241,39 @@ export class World {
    */
   static *again(recipe: WorldRecipe, untilMs: number, msMax: number): WorldReplay {
     const world = new World(recipe.options, recipe.version ?? 1);
-    for (const [at, act] of recipe.acts.entries()) {
-      if (act.atMs > untilMs) break;
-      yield* world.#runningUntil(act.atMs);
+    yield* world.#following(recipe, untilMs, msMax);
+    return world;
+  }
+
+  /** Takes those acts of `recipe` that this world has not taken yet, up to `untilMs`. */
+  *#following({ acts }: WorldRecipe, untilMs: number, msMax: number): Work<void, number> {
+    for (let at = this.#acts.length; at < acts.length; at += 1) {
+      const act = acts[at];
+      if (!act || act.atMs > untilMs) break;
+      yield* this.#runningUntil(act.atMs);
       try {
-        if ('intent' in act) yield* world.#acting(act.intent);
-        else world.#request(act.node, act.words, act.options ?? {});
+        if ('intent' in act) yield* this.#acting(act.intent);
+        else this.#request(act.node, act.words, act.options ?? {});
       } catch (error) {
         if (error instanceof LetoError) throw error;
         throw badOption(`act ${at + 1} of the world is not valid (${thrownMessage(error)})`);
       }
-      checkReplayTime(world.nowMs, msMax);
-      yield world.nowMs;
+      checkReplayTime(this.nowMs, msMax);
+      yield this.nowMs;
     }
-    yield* world.#runningUntil(untilMs);
-    world.takeChanges();
-    return world;
+    yield* this.#runningUntil(untilMs);
+    this.takeChanges();
+  }
+
+  /** @internal See `followWorld`. */
+  static follow(copy: World, recipe: WorldRecipe, untilMs: number, watchedMs: number): void {
+    copy.#parts.watch.timePasses(watchedMs);
+    finished(copy.#following(recipe, untilMs, Number.POSITIVE_INFINITY));
+  }
+
+  /** @internal See `showAsStopped`. */
+  static showAsStopped(world: World, isStopped: boolean): void {
+    world.#parts.watch.looksStopped = isStopped;
   }
 
   /**
@@ -328,6 +345,24 @@ export function replayInSteps(recipe: WorldRecipe, bounds: ReplayBounds): WorldR
 export function forkInSteps(world: World, atMs: number): WorldReplay {
   checkMoment(atMs, world.nowMs);
   return World.again(world.recipe, atMs, Number.POSITIVE_INFINITY);
+}
+
+/**
+ * Moves an untouched copy of a world on to `untilMs`, along the original's recipe. `watchedMs` is how long that takes
+ * for the viewer.
+ */
+export function followWorld(
+  copy: World,
+  recipe: WorldRecipe,
+  untilMs: number,
+  watchedMs: number,
+): void {
+  World.follow(copy, recipe, untilMs, watchedMs);
+}
+
+/** Makes the view list the waiting messages and timers, as it does while time is stopped. The run does not change. */
+export function showAsStopped(world: World, isStopped: boolean): void {
+  World.showAsStopped(world, isStopped);
 }
 
 /** Lets a lesson move a stopped clock forward by at most `ms`, without reaching the next message or timer. */

@@ -143,6 +143,131 @@ test('a report gives way to the player of its recording, with its own style shee
     assert.deepEqual([media(), roles(user)], [['all', 'not all'], []]);
   }));
 
+test('a report plays a recording that is dropped on it or on its player, and says why it refuses another file', () =>
+  withTab('reduced', async (tab) => {
+    const user = new User(tab);
+    const drop = (text: string) =>
+      user.fire(tab.body, 'drop', { dataTransfer: { files: [new File([text], 'other')] } });
+    await tab.render('recorded-page.tsx', 'RecordedPage', {
+      recording: { textContent: gzipSync(recording).toString('base64') },
+    });
+    await user.wait();
+    await drop('a letter\n');
+    await until(user, () => user.texts('.trouble').length);
+    await user.click('Play this run');
+    await until(user, () => roles(user).length === 3);
+    await drop(textOf([{ t: 0, view: { ...firstView(), nodes: firstView().nodes.slice(0, 2) } }]));
+    await until(user, () => roles(user).length === 2);
+    await user.click('Report of the first run', 'Play this run');
+    await until(user, () => roles(user).length === 3);
+  }));
+
+test('a viewer is told that the page is view-only, and its help has only keys that work', async () => {
+  for (const mayAct of [false, true]) {
+    const look = async (user: User) => {
+      await user.press('?');
+      const keys = user.texts('.help kbd');
+      assert.deepEqual(user.texts('.view-only'), mayAct ? [] : ['View only']);
+      if (mayAct) assert.ok(keys.includes('L'));
+      else assert.deepEqual(keys, ['↑', 'k', '↓', 'j', '?', 'Esc']);
+    };
+    await withLivePage(cluster, look, { mayAct });
+  }
+});
+
+test('a double click acts once, except on a button that is meant for quick presses', () =>
+  withLivePage(cluster, async (user, server) => {
+    const { ignoreDoubleClicks } = await importFromPage('input/double-clicks.ts');
+    ignoreDoubleClicks();
+    const click = (text: string, detail: number) => {
+      const button = all(user.tab.body, 'button').find((one) => one.textContent === text);
+      return user.fire(button ?? assert.fail(`no ${text}`), 'click', { detail });
+    };
+    await click('Kill leader', 1);
+    await click('Kill leader', 2);
+    assert.deepEqual(server.take(), ['kill leader']);
+    for (const detail of [1, 2, 3]) await click('Write once', detail);
+    assert.equal(server.take().length, 3);
+    await click('More', 1);
+    await click('Write once', 2);
+    assert.deepEqual(server.take(), [], 'a button that has slid under the pointer is not pressed');
+    await user.press('w');
+    await click('Stop writes', 1);
+    server.take();
+    await click('Write once', 2);
+    assert.deepEqual(server.take(), [], 'nor is one that has changed its meaning');
+  }));
+
+/** Opens the page of a simulation as a browser does that loads this entry of its history. */
+function withEntry(
+  { fragment, state }: { fragment: string; state: unknown },
+  use: (user: User) => Promise<void>,
+): Promise<void> {
+  return withTab('reduced', async (tab) => {
+    const user = new User(tab);
+    tab.window.history.replaceState(state, '', fragment);
+    await tab.render('linked-page.tsx', 'LinkedPage', { fragment, lessons: [] });
+    await until(user, () => roles(user).length);
+    await use(user);
+  });
+}
+
+test('a reload restores every branch, and keeps the linked one if the others are damaged or newer', async () => {
+  const world = createWorld({ nodes: 1, seed: 1 });
+  world.advance(1000);
+  world.act({ type: 'kill', target: 'n1' });
+  let entry = { fragment: `${toWorldLink(world.recipe)}&at=800`, state: null as unknown };
+  await withEntry(entry, async (user) => {
+    const { location, history } = user.tab.window;
+    await user.press('p');
+    await until(user, () => history.state);
+    entry = { fragment: location.hash, state: structuredClone(history.state) };
+  });
+  const linked = { fromMs: 800, recipe: null };
+  const version1 = { version: 1, branches: [{ fromMs: 0, recipe: world.recipe }, linked] };
+  for (const state of [entry.state, version1]) {
+    await withEntry({ ...entry, state }, async (user) => {
+      assert.deepEqual(
+        [user.texts('[aria-label=Branch] option'), roles(user)],
+        [['First branch', 'Branch 2, from 0.8 s'], ['paused']],
+      );
+      await user.fill('[aria-label=Branch]', '0');
+      assert.deepEqual(roles(user), ['dead']);
+    });
+  }
+  const impossible = {
+    ...world.recipe,
+    acts: [{ atMs: 1, intent: { type: 'kill', target: 'n9' } }],
+  };
+  for (const state of [
+    { ...version1, version: 2 },
+    { version: 1, branches: [] },
+    { version: 1, branches: [{ fromMs: 0, recipe: impossible }, linked] },
+  ]) {
+    await withEntry({ ...entry, state }, async (user) => {
+      assert.match(String(user.texts('.trouble')), /^The other branches could not be restored: /);
+      assert.deepEqual([user.texts('[aria-label=Branch]'), roles(user)], [[], ['paused']]);
+    });
+  }
+});
+
+test('time resumes in the first seconds of a simulation at the speed that the user chose last', () => {
+  const world = createWorld({ nodes: 1, seed: 1 });
+  world.advance(1000);
+  world.act({ type: 'speed', factor: 0.1 });
+  return withEntry(
+    { fragment: `${toWorldLink(world.recipe)}&at=500`, state: null },
+    async (user) => {
+      await user.click('Resume time');
+      await user.wait(200);
+      await user.click('Stop time');
+      assert.deepEqual(user.texts('.below output, [aria-label=Branch]'), [
+        'simulated · 0.52 s / 1.00 s',
+      ]);
+    },
+  );
+});
+
 test('a link opens a simulation at its moment, and after an action both the address and a copied link lead to the new branch', () =>
   withTab('reduced', async (tab) => {
     const user = new User(tab);

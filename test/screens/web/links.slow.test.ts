@@ -44,6 +44,38 @@ test(
 );
 
 test(
+  'double clicks act once, "What next?" answers in sight, and neither a reload nor a lesson loses a branch',
+  options,
+  async (t) => {
+    const page = await openSite(t, '', null);
+    await page.setViewportSize({ width: 1280, height: 720 });
+    const button = (name: string) => page.getByRole('button', { name, exact: true });
+    const branches = async () => {
+      await page.getByLabel('Branch').waitFor();
+      return page.getByLabel('Branch').getByRole('option').count();
+    };
+    await button('More').dblclick();
+    await button('Partition').dblclick();
+    await button('Heal').waitFor();
+    await button('What next?').click();
+    const answer = await page.locator('.prediction').last().boundingBox();
+    const column = await page.locator('aside').boundingBox();
+    assert.ok(answer && column && answer.y + answer.height <= column.y + column.height);
+    await page.getByLabel('Go to a time').press('Home');
+    await button('Continue from here').click();
+    await page.waitForFunction('history.state !== null');
+    await page.reload();
+    assert.equal(await branches(), 2);
+    await page.getByLabel('Lesson').selectOption('quiz');
+    await page.waitForURL(/#lesson=quiz/);
+    await page.goBack();
+    assert.equal(await branches(), 2);
+    await page.getByLabel('Branch').selectOption('0');
+    await button('Heal').waitFor();
+  },
+);
+
+test(
   "a page reload and a copied link both keep the current lesson step and the student's quiz answers",
   options,
   async (t) => {

@@ -28,13 +28,14 @@ import { LessonPicker } from './lesson/lesson-picker.tsx';
 import { usePacedView } from './motion/use-paced-view.ts';
 import { useStepLoop } from './motion/use-step-loop.ts';
 import { useDiagram } from './panels/diagram-tabs.tsx';
-import { Header } from './panels/header.tsx';
+import { Header, ViewOnly } from './panels/header.tsx';
 import { Help } from './panels/help.tsx';
 import { SideColumn } from './panels/side-column.tsx';
 import { StoryBand } from './panels/story-band.tsx';
 import { applyStoredTheme, ThemeButton, useIsProjected } from './panels/theme-button.tsx';
 import { Welcome } from './panels/welcome.tsx';
 import type { TeachingCluster } from './sources/shown-cluster.ts';
+import { withSpeedOf } from './sources/world-speed.ts';
 import { Timeline } from './time/timeline.tsx';
 
 export function ClusterPage(props: ClusterProps): ReactNode {
@@ -54,7 +55,10 @@ export function ClusterPage(props: ClusterProps): ReactNode {
   const { writes, dateMs, catchUp } = paced;
   const hasLesson = present?.state().lessons?.current != null;
   const isLessonKey = (key: string) => hasLesson && lessonActionOf(key, 'page', isSlide) !== null;
-  const controls = useControls({ cluster, view, mayAct, isLessonKey, side, writer, catchUp });
+  const controls = useControls({
+    ...{ cluster, mayAct, isLessonKey, side, writer, catchUp },
+    view: viewForControls(props, view),
+  });
   const { chosen, set, act } = controls;
   const { tabs, diagram } = useDiagram(view, cluster, side.isDetailed, dateMs);
   const isWelcoming = Boolean(isNew && !side.wasOpen && !chosen.hasWritten);
@@ -62,7 +66,7 @@ export function ClusterPage(props: ClusterProps): ReactNode {
   const title = direction && 'title' in direction && direction.title;
   return (
     <main className={isSlide ? 'cluster slide-page' : 'cluster'} data-side={side.shown}>
-      {isSlide && present ? <SlideHeader {...{ present, controls }} /> : <Header {...page} />}
+      {isSlide && present ? <SlideHeader {...page} present={present} /> : <Header {...page} />}
       {title && <p className="title-slide">{title}</p>}
       {direction && !title && (
         <ClusterPicture
@@ -79,10 +83,18 @@ export function ClusterPage(props: ClusterProps): ReactNode {
       {!isSlide && <SideColumn {...page} moment={paced} tabs={tabs} hasQuickButtons={hasLesson} />}
       {!isSlide && timeline && <Timeline {...timeline} moment={paced} />}
       {chosen.isHelpOpen && (
-        <Help view={view} isReplay={isRecording} onClose={() => set.isHelpOpen(false)} />
+        <Help
+          {...{ view, mayAct, hasLesson }}
+          isReplay={isRecording}
+          onClose={() => set.isHelpOpen(false)}
+        />
       )}
     </main>
   );
+}
+
+function viewForControls({ onReturn, timeline }: ClusterProps, shown: ClusterView): ClusterView {
+  return onReturn && timeline ? withSpeedOf(timeline.whole.view, shown) : shown;
 }
 
 function hasSlide(lessons: ControllerState | null): boolean {
@@ -163,7 +175,12 @@ function layersOf(view: ClusterView, lessons: ControllerState | null, isDetailed
   return { subject, layers: layers.filter((layer) => layer !== 'logs' || look !== 'nodes') };
 }
 
-function SlideHeader(props: { present: TeachingCluster; controls: PageControls }): ReactNode {
+interface SlideHeaderProps extends Pick<ClusterProps, 'isViewer'> {
+  readonly present: TeachingCluster;
+  readonly controls: PageControls;
+}
+
+function SlideHeader(props: SlideHeaderProps): ReactNode {
   const { chosen, side } = props.controls;
   return (
     <header>
@@ -172,6 +189,7 @@ function SlideHeader(props: { present: TeachingCluster; controls: PageControls }
       <p className="note failure" role="status">
         {chosen.note?.isFailure && chosen.note.text}
       </p>
+      {props.isViewer && <ViewOnly />}
       <ThemeButton />
       <button
         type="button"

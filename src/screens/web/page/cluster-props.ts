@@ -9,6 +9,8 @@ export interface ClusterProps {
   readonly cluster: ShownCluster;
   readonly view: ClusterView;
   readonly mayAct: boolean;
+  /** True on the page of a view-only address, which can never act. */
+  readonly isViewer?: boolean;
   readonly timeline: TimelineProps | null;
   /** Rewinds to a point in time. Must be a stable reference, or the event list re-renders on every change. */
   readonly onGoBack: (dateMs: number) => void;

@@ -1,6 +1,7 @@
 /** The components and hooks of the cluster page that the lab's page reuses. They run only in a browser. */
 
 export { ClusterPicture, dashboardLayers, drawnIn } from './cluster-picture.tsx';
+export { repeatable } from './input/double-clicks.ts';
 export { scrolledByKeys } from './input/scrolled-by-keys.ts';
 export { useKeys } from './input/use-keys.ts';
 export { usePacedView } from './motion/use-paced-view.ts';

@@ -41,6 +41,7 @@ export function PageRoot({ live }: { live: LiveCluster }): ReactNode {
         cluster={cluster}
         view={view}
         mayAct={mayAct}
+        isViewer={!live.state().mayAct && !live.state().trouble}
         timeline={timeline && { ...timeline, whole: whole || timeline.whole }}
         onGoBack={goBack}
         present={live}

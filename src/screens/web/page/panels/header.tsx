@@ -67,6 +67,7 @@ export function Header(props: HeaderProps): ReactNode {
         </p>
       ))}
       <div className="views">
+        {props.isViewer && <ViewOnly />}
         {isSettingUp && <ProjectorButton />}
         {present && <LessonPicker cluster={present} />}
         {isSupported(view, 'speed') && (
@@ -91,6 +92,14 @@ export function Header(props: HeaderProps): ReactNode {
         </p>
       )}
     </header>
+  );
+}
+
+export function ViewOnly(): ReactNode {
+  return (
+    <p className="view-only" title="Only the presenter's address can change the cluster">
+      View only
+    </p>
   );
 }
 

@@ -11,27 +11,32 @@ import {
 
 interface HelpProps {
   readonly view: Capabilities;
+  readonly mayAct: boolean;
+  readonly hasLesson: boolean;
   readonly isReplay: boolean;
   readonly onClose: () => void;
 }
 
-function sectionsOf(view: Capabilities, isReplay: boolean): KeysProps[] {
-  const all = keyBindings('cluster', 'page', view);
-  const topics = Object.entries(keyTopicTitles).map(([topic, title]) => ({
-    title,
-    bindings: all.filter((binding) => binding.topic === topic),
-  }));
-  if (isReplay) {
-    const general = all.filter(({ action }) => ['up', 'down', 'help', 'back'].includes(action));
-    return [
-      { title: 'Replay', bindings: keyBindings('replay', 'page') },
-      { title: keyTopicTitles.screen, bindings: general },
-    ];
-  }
+/** The actions whose keys also work on a page that cannot change the cluster. */
+const lookingActions = ['up', 'down', 'help', 'back'];
+const lookingLessonActions = ['predict', 'more', 'dashboard'];
+
+function sectionsOf({ view, mayAct, hasLesson, isReplay }: HelpProps): KeysProps[] {
+  const working = (bindings: readonly KeyBinding[], looking: readonly string[]) =>
+    bindings.filter(({ action }) => mayAct || looking.includes(action));
+  const all = working(keyBindings('cluster', 'page', view), lookingActions);
+  const lesson = working(keyBindings('lesson', 'page', view), lookingLessonActions);
   return [
-    ...topics,
-    { title: 'A held message with the focus', bindings: keyBindings('held', 'page', view) },
-    { title: 'Lessons', bindings: keyBindings('lesson', 'page', view) },
+    { title: 'Replay', bindings: isReplay ? keyBindings('replay', 'page') : [] },
+    ...Object.entries(keyTopicTitles).map(([topic, title]) => ({
+      title,
+      bindings: all.filter((binding) => binding.topic === topic),
+    })),
+    {
+      title: 'A held message with the focus',
+      bindings: working(keyBindings('held', 'page', view), []),
+    },
+    { title: 'Lessons', bindings: mayAct || (hasLesson && !isReplay) ? lesson : [] },
   ].filter(({ bindings }) => bindings.length > 0);
 }
 
@@ -39,7 +44,8 @@ const messagesHelp =
   'Messages travel on the right side of their link. A message that ends in a cross was lost. The arc around a node is ' +
   'its election timer: heartbeats refill it, and when it runs out the node campaigns. ';
 
-export function Help({ view, isReplay, onClose }: HelpProps): ReactNode {
+export function Help(props: HelpProps): ReactNode {
+  const { view, onClose } = props;
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     dialog.current?.showModal();
@@ -50,7 +56,7 @@ export function Help({ view, isReplay, onClose }: HelpProps): ReactNode {
     <dialog ref={dialog} className="help" onClose={onClose} aria-label="Help">
       <h2>Keys</h2>
       <div className="columns">
-        {sectionsOf(view, isReplay).map((section) => (
+        {sectionsOf(props).map((section) => (
           <Keys key={section.title} {...section} />
         ))}
       </div>

@@ -10,9 +10,6 @@ const runsShownMax = 120;
 
 interface NarrationProps extends Pick<ClusterView, 'events'> {
   readonly timeText: ShownCluster['timeText'];
-  /** The events about to happen. Null unless the "What next?" button has paused the simulation just before them. */
-  readonly prediction: readonly string[] | null;
-  readonly onPredict: ShownCluster['predict'];
   /** Rewinds to the given timestamp, in milliseconds. */
   readonly onGoBack: (dateMs: number) => void;
 }
@@ -21,8 +18,6 @@ interface NarrationProps extends Pick<ClusterView, 'events'> {
 export const Narration = memo(function Narration({
   events,
   timeText,
-  prediction,
-  onPredict,
   onGoBack,
 }: NarrationProps): ReactNode {
   const runs = eventRuns(events, '')
@@ -30,18 +25,7 @@ export const Narration = memo(function Narration({
     .slice(-runsShownMax);
   return (
     <section className="narration" aria-label="What happened">
-      <h2>
-        What happened
-        {onPredict && (
-          <button
-            type="button"
-            title="runs until just before the next turning point, and says what is about to happen and why"
-            onClick={onPredict}
-          >
-            What next?
-          </button>
-        )}
-      </h2>
+      <h2>What happened</h2>
       <div className="panel-body" {...scrolledByKeys}>
         <ol aria-live="polite">
           {runs.map((run) => (
@@ -54,19 +38,6 @@ export const Narration = memo(function Narration({
             />
           ))}
         </ol>
-      </div>
-      <div role="status">
-        {prediction?.length === 0 && (
-          <p className="prediction">
-            <b>Nothing changes by itself.</b> Kill a node or write a key, then ask again.
-          </p>
-        )}
-        {prediction?.map((text) => (
-          <p key={text} className="prediction">
-            <b>Next: </b>
-            {text}
-          </p>
-        ))}
       </div>
     </section>
   );

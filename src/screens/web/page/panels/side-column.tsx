@@ -7,6 +7,7 @@ import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
 import type { PageControls } from '../input/use-controls.ts';
 import type { PacedView } from '../motion/pacer.ts';
 import { EntryHistoryPanel } from './entry-history-panel.tsx';
+import { Forecast } from './forecast.tsx';
 import { Legend } from './legend.tsx';
 import { Narration } from './narration.tsx';
 import { NodePanel } from './node-panel.tsx';
@@ -48,14 +49,12 @@ export function SideColumn(props: SideColumnProps): ReactNode {
           <NodePanel key={course} {...props} node={chosen.node} isHidden={!hasNode} />
         )}
         {isDetailed && <MoreControls {...props} />}
+        {isDetailed && mayAct && cluster.predict && (
+          <Forecast prediction={prediction} onPredict={cluster.predict} />
+        )}
         {isDetailed && view.speed === 0 && <WaitingList {...{ view, mayAct, act }} />}
         {isDetailed && (
-          <Narration
-            {...{ prediction, onGoBack }}
-            events={view.events}
-            timeText={cluster.timeText}
-            onPredict={mayAct ? cluster.predict : undefined}
-          />
+          <Narration events={view.events} timeText={cluster.timeText} onGoBack={onGoBack} />
         )}
       </div>
     </aside>

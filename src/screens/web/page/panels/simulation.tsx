@@ -94,7 +94,7 @@ function BranchControls({ cluster }: Pick<SimulationProps, 'cluster'>): ReactNod
       {isPast && (
         <>
           {!isTaught && (
-            <button type="button" className="primary" onClick={() => cluster.goOn()}>
+            <button type="button" className="primary" onClick={() => cluster.continueFromHere()}>
               Continue from here
             </button>
           )}

@@ -10,6 +10,7 @@ import {
   type WriteTally,
 } from '../../../picture/index.ts';
 import type { ClusterProps } from '../cluster-props.ts';
+import { repeatable } from '../input/double-clicks.ts';
 import { scrolledByKeys } from '../input/scrolled-by-keys.ts';
 import type { PageControls } from '../input/use-controls.ts';
 import { useFittedText } from '../lesson/use-fitted-text.ts';
@@ -94,7 +95,12 @@ function SuggestionButton({ view, controls }: StoryBandProps): ReactNode {
   return (
     <div className="suggestion">
       <p>{more ? `Next: ${purpose}, ${more}.` : 'Next:'}</p>
-      <button type="button" className="primary" onClick={() => follow(suggestion)}>
+      <button
+        type="button"
+        className="primary"
+        onClick={() => follow(suggestion)}
+        {...(suggestion.action === 'step' && repeatable)}
+      >
         {purpose.charAt(0).toUpperCase() + purpose.slice(1)}
       </button>
     </div>

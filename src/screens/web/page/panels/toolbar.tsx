@@ -8,6 +8,7 @@ import {
   keyTip,
 } from '../../../../core/control/index.ts';
 import { type ClusterButton, quickButtons, rareButtons } from '../input/buttons.ts';
+import { repeatable } from '../input/double-clicks.ts';
 import type { PageControls } from '../input/use-controls.ts';
 
 interface ButtonsProps {
@@ -28,6 +29,7 @@ export function QuickButtons(props: ButtonsProps): ReactNode {
             chosen.isWriting ? keyTip('backgroundWrites', 'cluster') : 'send one SET to the leader'
           }
           onClick={chosen.isWriting ? () => set.isWriting(false) : writeOnce}
+          {...repeatable}
         >
           {chosen.isWriting ? 'Stop writes' : 'Write once'}
         </button>

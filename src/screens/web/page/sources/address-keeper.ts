@@ -1,13 +1,14 @@
-/** Keeps the URL in sync with the simulation, so that a reload restores the same state. */
+/** Keeps the URL and the state of its history entry in sync with the simulation, so that a reload restores it. */
 
 import { thrownMessage } from '../../../../core/base/index.ts';
+import { toHistoryState } from './kept-branches.ts';
 import { toLessonLink } from './lesson-link.ts';
 import type { SimulatedCluster } from './simulated-cluster.ts';
 import { linkToShare } from './world-link.ts';
 
 /**
  * The delay between URL updates. Safari refuses more than three per second. A long URL is slow to build and takes space
- * in the browser's history, so it is updated less often.
+ * in the browser's history, so routine changes update it less often.
  */
 const pauseMs = { min: 400, perCharacter: 0.25, max: 10_000 };
 
@@ -27,16 +28,21 @@ export function keepAddress(
   onProblem: (text: string) => void,
 ): () => void {
   const untouched = actionsKeyOf(cluster);
-  let written: string | null = null;
+  let written: { readonly news: string; readonly deeds: string } | null = null;
   let { hash } = location;
-  let isPausing = false;
+  /** What has to wait: all changes for `pauseMs.min`, and after that only those that are no deeds. */
+  let waiting: 'all' | 'routine' | null = null;
+  let timer: ReturnType<typeof setTimeout> | undefined;
   let isBehind = false;
   let isStopped = false;
   const write = async () => {
+    const [state, isLesson] = [toHistoryState(cluster), cluster.bookmark !== null];
     const fragment = await fragmentOf(cluster);
     // Do not overwrite a URL that the user has entered in the meantime.
     if (isStopped || location.hash !== hash) return;
-    history.replaceState(null, '', fragment);
+    // A lesson starts on a new cluster, so it gets an entry of its own, and Back returns to the user's world.
+    if (isLesson && hash.startsWith('#world=')) history.pushState(state, '', fragment);
+    else history.replaceState(state, '', fragment);
     hash = location.hash;
     isBehind = false;
   };
@@ -46,26 +52,33 @@ export function keepAddress(
     isBehind = true;
   };
   const look = () => {
-    if (isPausing || isStopped) return;
+    if (waiting === 'all' || isStopped) return;
+    const deeds = deedsKeyOf(cluster);
+    if (waiting === 'routine' && deeds === written?.deeds) return;
     const actionsKey = actionsKeyOf(cluster);
     // Update the URL after a user action and, outside lessons, after events such as an election, but not heartbeats.
     const news = cluster.bookmark ? actionsKey : `${actionsKey} ${lastEventOf(cluster)}`;
-    if (written === null ? actionsKey === untouched : news === written) return;
-    written = news;
-    isPausing = true;
+    if (written === null ? actionsKey === untouched : news === written.news) return;
+    written = { news, deeds };
+    waiting = 'all';
+    clearTimeout(timer);
     void write().catch(complain).then(pause);
   };
   const pause = () => {
     const { min, perCharacter, max } = pauseMs;
-    const resume = () => {
-      isPausing = false;
+    const length = hash.length * cluster.branches.length;
+    const routineMs = isBehind ? max : Math.min(max, length * perCharacter);
+    const resume = (next: typeof waiting) => {
+      waiting = next;
+      if (next) timer = setTimeout(() => resume(null), routineMs);
       look();
     };
-    setTimeout(resume, isBehind ? max : Math.min(max, min + hash.length * perCharacter));
+    timer = setTimeout(() => resume('routine'), min);
   };
   const unsubscribe = cluster.subscribe(look);
   return () => {
     isStopped = true;
+    clearTimeout(timer);
     unsubscribe();
   };
 }
@@ -76,6 +89,12 @@ function actionsKeyOf(cluster: SimulatedCluster): string {
   if (bookmark) return toLessonLink(bookmark);
   const moment = isPast || sought ? shownMsOf(cluster) : 'end';
   return `${branches.indexOf(branch)} ${branch.world.recipe.acts.length} ${moment}`;
+}
+
+/** Like `actionsKeyOf`, but leaves out what comes in floods: background writes, and dragging along the timeline. */
+function deedsKeyOf({ bookmark, branch, branches }: SimulatedCluster): string {
+  if (bookmark) return toLessonLink(bookmark);
+  return `${branches.indexOf(branch)} ${JSON.stringify(branch.world.view.lastAct)}`;
 }
 
 function shownMsOf(cluster: SimulatedCluster): number {

@@ -3,9 +3,10 @@
  * advances the original to just before it. This needs determinism, so a real cluster cannot do it.
  */
 
-import { predictEvent } from '../../../../core/control/index.ts';
+import { type ClusterEvent, predictEvent } from '../../../../core/control/index.ts';
 import { actsMax, forkInSteps, type World } from '../../../../engines/world/index.ts';
 import { SlicedReplay } from './sliced-replay.ts';
+import { latestSpeed, setSpeed } from './world-speed.ts';
 
 /** How far ahead to look for an event before deeming the cluster idle: in election timeouts, with a minimum in ms. */
 const horizon = { timeouts: 4, msMin: 3000 };
@@ -14,13 +15,18 @@ const lookStepMs = 50;
 /** The simulation speeds up if necessary, to reach the predicted event within this much real time. */
 const approachMsMax = 1200;
 /** The simulation stops this long before a predicted event, so that the event is the next thing to happen. */
-const marginMs = 0.001;
+export const marginMs = 0.001;
 
 /** A prediction: the next notable events, which all happen in the simulated millisecond `atMs`. */
-interface TurningPoint {
+export interface TurningPoint {
   readonly atMs: number;
   /** A description of each predicted event. Empty if the cluster is going to stay idle. */
   readonly texts: readonly string[];
+}
+
+/** A turning point, and the speed at which to run to it, in simulated ms per real ms. */
+export interface Goal extends TurningPoint {
+  readonly msPerMs: number;
 }
 
 /** Identifies what a prediction was based on. It is stale once the simulation has more than `acts` user actions. */
@@ -33,8 +39,8 @@ interface Approach extends WorldVersion {
   /** The simulated time from which to search for the next event, so that no event is predicted twice. */
   readonly fromMs: number;
   readonly copying: SlicedReplay;
-  /** The predicted event, and the speed to run to it (simulated ms per real ms). Null until the look-ahead is done. */
-  goal: (TurningPoint & { readonly msPerMs: number }) | null;
+  /** Null until the look-ahead is done. */
+  goal: Goal | null;
 }
 
 export class Predictor {
@@ -51,7 +57,7 @@ export class Predictor {
     // Starting and stopping the clock count as two user actions, and a simulation allows at most `actsMax`.
     if (this.isRunningIn(world) || world.recipe.acts.length + 2 > actsMax) return;
     const predicted = this.#forecastOf(world);
-    if (world.view.speed === 0) world.act({ type: 'speed', factor: latestSpeed(world) });
+    setSpeed(world, latestSpeed(world));
     this.#approach = approachFrom(world, predicted?.texts.length ? predicted.atMs + 1 : 0);
     this.#forecast = null;
   }
@@ -77,7 +83,7 @@ export class Predictor {
     world.advance(stepMs / world.view.speed);
     if (stepMs < leftMs) return;
     this.#approach = null;
-    if (world.recipe.acts.length < actsMax) world.act({ type: 'speed', factor: 0 });
+    setSpeed(world, 0);
     this.#forecast = { ...goal, world, acts: world.recipe.acts.length };
   }
 
@@ -90,40 +96,47 @@ function isCurrent({ world, acts }: WorldVersion): boolean {
   return world.recipe.acts.length === acts;
 }
 
-function latestSpeed({ view }: World): number {
-  return view.events.findLast(({ speed = 0 }) => speed > 0)?.speed ?? 1;
-}
-
 function approachFrom(world: World, fromMs: number): Approach {
   const copying = new SlicedReplay(forkInSteps(world, world.nowMs), world.nowMs);
   return { world, acts: world.recipe.acts.length, fromMs, copying, goal: null };
 }
 
 /** Predicts the next event on a copy of the simulation. Returns null if more calls are needed to finish copying. */
-function goalOf({ world, fromMs, copying }: Approach): Approach['goal'] {
+function goalOf({ world, fromMs, copying }: Approach): Goal | null {
   const copy = copying.proceed();
   if (!copy) return null;
   const point = nextTurningPoint(copy, fromMs) ?? { atMs: fromMs, texts: [] };
-  return {
-    ...point,
-    msPerMs: Math.max(world.view.speed, (point.atMs - world.nowMs) / approachMsMax),
-  };
+  return goalAt(point, world.nowMs, world.view.speed);
+}
+
+export function goalAt(point: TurningPoint, nowMs: number, speed: number): Goal {
+  return { ...point, msPerMs: Math.max(speed, (point.atMs - nowMs) / approachMsMax) };
 }
 
 /** Runs the simulation to its next notable event. Returns null if none occurs within a few election timeouts. */
 function nextTurningPoint(world: World, fromMs: number): TurningPoint | null {
   const timeouts = world.view.nodes.map(({ report }) => report?.electionTimer?.timeoutMs ?? 0);
   const endMs = world.nowMs + Math.max(horizon.msMin, horizon.timeouts * Math.max(0, ...timeouts));
-  const found: { readonly atMs: number; readonly text: string }[] = [];
+  const events: ClusterEvent[] = [];
+  let point: TurningPoint | null = null;
   // Run past the first event's millisecond, because other events may have the same timestamp.
-  while (world.nowMs < (found[0] ? found[0].atMs + 1 : endMs)) {
+  while (world.nowMs < (point ? point.atMs + 1 : endMs)) {
     world.advance(lookStepMs / world.view.speed);
-    for (const change of world.takeChanges()) {
-      if (change.type !== 'event') continue;
-      const [atMs, text] = [Date.parse(change.event.at), predictEvent(change.event)];
-      if (text !== null && atMs >= fromMs) found.push({ atMs, text });
-    }
+    events.push(...world.takeChanges().flatMap((one) => (one.type === 'event' ? [one.event] : [])));
+    point = turningPointIn(events, fromMs);
   }
+  return point;
+}
+
+/** Returns the first notable events at or after `fromMs`, or null if there is none. */
+export function turningPointIn(
+  events: readonly ClusterEvent[],
+  fromMs: number,
+): TurningPoint | null {
+  const found = events.flatMap((event) => {
+    const [atMs, text] = [Date.parse(event.at), predictEvent(event)];
+    return text !== null && atMs >= fromMs ? [{ atMs, text }] : [];
+  });
   const atMs = found[0]?.atMs;
   if (atMs === undefined) return null;
   return { atMs, texts: found.filter((one) => one.atMs === atMs).map(({ text }) => text) };

@@ -3,12 +3,16 @@ import { linesOfText, Player, Recording } from '../../../../engines/recording/in
 import { timeOfDay } from '../../../picture/index.ts';
 import { blankState, type ShownCluster, type ShownState } from './shown-cluster.ts';
 
+/** Counts the recordings, so that one which replaces another has a course of its own. */
+let openedCount = 0;
+
 export class RecordedCluster implements ShownCluster {
   readonly name: string;
   readonly player: Player;
   readonly commands: Map<string, string>;
   readonly durationMs: number;
   readonly endView: ClusterView;
+  readonly #number = ++openedCount;
   #jumps = 0;
   #state: ShownState;
 
@@ -58,7 +62,7 @@ export class RecordedCluster implements ShownCluster {
   };
 
   #current(): ShownState {
-    const course = `recorded ${this.#jumps}`;
+    const course = `recorded ${this.#number} ${this.#jumps}`;
     return { ...blankState, view: this.player.view(), course, isRecording: true };
   }
 }

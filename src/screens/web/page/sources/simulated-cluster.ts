@@ -1,5 +1,6 @@
 /**
- * A simulated cluster that runs in the browser. The user can rewind it, and acting in the past forks a timeline.
+ * A simulated cluster that runs in the browser. The user can rewind it. Changing its past forks a timeline, and
+ * looking at the past does not.
  *
  * The world runs on the page's main thread, because the page could not query it synchronously in a Web Worker.
  */
@@ -9,11 +10,12 @@ import {
   type AnswerTo,
   type ClusterView,
   commandLineOf,
+  type HeldIntent,
   type Intent,
   type Question,
   readClientLine,
 } from '../../../../core/control/index.ts';
-import { actsMax, createWorld, forkInSteps, type World } from '../../../../engines/world/index.ts';
+import { createWorld, forkInSteps, type World } from '../../../../engines/world/index.ts';
 import {
   type ControllerRequest,
   type Lesson,
@@ -32,6 +34,8 @@ import {
 } from './shown-cluster.ts';
 import { SlicedReplay } from './sliced-replay.ts';
 import { requestAll } from './world-client.ts';
+import { WorldPast } from './world-past.ts';
+import { latestSpeed, setSpeed } from './world-speed.ts';
 
 /** The simulation advances every `frameMs`, by at most `stepMsMax`, so it does not jump after a tab was hidden. */
 const frameMs = 40;
@@ -47,7 +51,7 @@ const lookIntervalMs = { busy: 50, quiet: 200 };
 const studentActionsMax = 1000;
 
 /** One timeline of the simulation. The first starts at time 0, and each later one forks from another at `fromMs`. */
-interface Branch {
+export interface Branch {
   readonly world: World;
   readonly fromMs: number;
 }
@@ -58,7 +62,7 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   #branches: readonly Branch[];
   #branch: Branch;
   /** The simulation at the earlier time to which the user has rewound. Null while the present is shown. */
-  #past: World | null = null;
+  #past: WorldPast | null = null;
   /** The replay that is rebuilding an earlier state for `seek`, if one is in progress. */
   #sought: SlicedReplay | null = null;
   #timer: ReturnType<typeof setInterval> | null = null;
@@ -71,11 +75,16 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   readonly #firstAct: ClusterView['lastAct'];
   #state: ShownState;
 
-  /** `shared` is a simulation restored from a link, or null to start a new one. */
-  constructor(shared: World | null, lessons: readonly Lesson[]) {
+  /**
+   * `shared` is a simulation restored from a link, or null to start a new one. It starts stopped, so that the recipient
+   * sees exactly the moment that was shared. After a reload, it is one of `branches`.
+   */
+  constructor(shared: World | null, lessons: readonly Lesson[], branches?: readonly Branch[]) {
     this.#controller = lessons.length === 0 ? null : this.#newController(lessons);
-    this.#branch = { world: shared ? stopped(shared) : newWorld(), fromMs: 0 };
-    this.#branches = [this.#branch];
+    if (shared) setSpeed(shared, 0);
+    const restored = branches?.find(({ world }) => world === shared);
+    this.#branch = restored ?? { world: shared ?? newWorld(), fromMs: 0 };
+    this.#branches = branches ?? [this.#branch];
     this.#firstAct = shared ? null : this.#branch.world.view.lastAct;
     this.#state = this.#current();
   }
@@ -90,12 +99,12 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     let lastMs = performance.now();
     this.#timer ??= setInterval(() => {
       const nowMs = performance.now();
-      const isMoving = this.#sought !== null || (!this.#past && this.#shown.view.speed > 0);
+      const isMoving = this.#sought !== null || this.#view.speed > 0;
       if (this.#sought) this.#keepSeeking();
-      else if (!this.#past) this.#advance(Math.min(stepMsMax, nowMs - lastMs));
+      else this.#advance(Math.min(stepMsMax, nowMs - lastMs));
       lastMs = nowMs;
       // A lesson changes the world while time is stopped.
-      if (isMoving || this.#shown.view !== this.#state.view) this.#changed();
+      if (isMoving || this.#view !== this.#state.view) this.#changed();
     }, frameMs);
     return () => {
       unsubscribe();
@@ -143,8 +152,12 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   }
 
   readonly predict = () => {
-    this.goOn();
-    this.#predictor.start(this.#branch.world);
+    this.#sought = null;
+    if (this.#past?.predict()) setSpeed(this.#branch.world, 0);
+    else {
+      if (this.#past) this.show(this.#branch);
+      this.#predictor.start(this.#branch.world);
+    }
     this.#changed();
   };
 
@@ -164,16 +177,23 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   #keepSeeking(): void {
     const past = this.#sought?.proceed();
     if (!past) return;
-    this.#past = past;
+    this.#past = new WorldPast(past, this.#branch.world);
     this.#jumps += 1;
     this.#sought = null;
   }
 
-  /** Continues the simulation from the time being shown. If the user has rewound, this forks a new timeline. */
-  goOn(): void {
+  /** Lets time run on a new timeline, which forks from the moment in the past that is shown. */
+  continueFromHere(): void {
+    this.goOn(latestSpeed(this.#branch.world));
+  }
+
+  /** Makes the moment that is shown the present. If the user has rewound, this forks a timeline that has `speed`. */
+  goOn(speed = this.#branch.world.view.speed): void {
     this.#sought = null;
     if (!this.#past) return;
-    this.#branch = { world: this.#past, fromMs: this.#past.nowMs };
+    const world = this.#past.release();
+    setSpeed(world, speed);
+    this.#branch = { world, fromMs: world.nowMs };
     this.#branches = [...this.#branches, this.#branch];
     this.#past = null;
     // Commands are cached by index and term, which may identify a different log entry on the new timeline.
@@ -192,12 +212,43 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   }
 
   async dispatch(intent: Intent): Promise<readonly string[]> {
-    // Act first, so that an action that throws does not start a new branch.
-    const nodes = this.#shown.act(intent);
-    this.goOn();
+    const nodes = this.#act(intent);
     this.#addStudentAction(commandLineOf(intent, this.#shown.view.cluster), null);
     this.#changed();
     return nodes;
+  }
+
+  #act(intent: Intent): readonly string[] {
+    const [past, { world }] = [this.#past, this.#branch];
+    if (intent.type === 'speed') {
+      const nodes = world.act(intent);
+      past?.play(intent.factor > 0);
+      return nodes;
+    }
+    if (past && intent.type === 'step') {
+      setSpeed(world, 0);
+      past.step(intent.count);
+      if (past.isOver) this.show(this.#branch);
+      return [];
+    }
+    if (past && 'event' in intent) return this.#actOnHeld(past, intent);
+    // Act first, so that an action that throws does not start a new branch.
+    const nodes = this.#shown.act(intent);
+    this.goOn();
+    return nodes;
+  }
+
+  /** Only a stopped world takes such an act. Stopping is an act too, so a refusal spoils the copy. */
+  #actOnHeld({ world }: WorldPast, intent: HeldIntent): readonly string[] {
+    try {
+      setSpeed(world, 0);
+      const nodes = world.act(intent);
+      this.goOn(0);
+      return nodes;
+    } catch (error) {
+      this.seek(world.nowMs);
+      throw error;
+    }
   }
 
   async ask<Q extends Question>(question: Q): Promise<AnswerTo<Q>> {
@@ -253,12 +304,19 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
 
   #advance(ms: number): void {
     const { world } = this.#branch;
-    if (this.#predictor.isRunningIn(world)) this.#predictor.advance(ms);
+    if (this.#past) {
+      this.#past.advance(ms);
+      if (this.#past.isPlaying && this.#past.isOver) this.show(this.#branch);
+    } else if (this.#predictor.isRunningIn(world)) this.#predictor.advance(ms);
     else if (world.view.speed > 0) world.advance(ms);
   }
 
   get #shown(): World {
-    return this.#past ?? this.#branch.world;
+    return (this.#past ?? this.#branch).world;
+  }
+
+  get #view(): ClusterView {
+    return (this.#past ?? this.#branch.world).view;
   }
 
   #nextChange(): Promise<void> {
@@ -278,23 +336,16 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
   #current(): ShownState {
     return {
       ...blankState,
-      view: this.#shown.view,
+      view: this.#view,
       // After a rewind in a lesson, actions are disabled: they would fork a timeline that the lesson is not running on.
       mayAct: !this.#past || !this.isTaught,
       timersRun: !this.#past && !this.#sought,
       run: this.#branch,
       course: `simulated ${this.#jumps}`,
       lessons: this.#controller?.state() ?? null,
-      prediction: this.#predictor.forecastFor(this.#shown),
+      prediction: this.#past ? this.#past.prediction : this.#predictor.forecastFor(this.#shown),
     };
   }
-}
-
-/** Pauses a simulation restored from a link, so that the recipient sees exactly the moment that was shared. */
-function stopped(world: World): World {
-  const mayAct = world.recipe.acts.length < actsMax;
-  if (mayAct && world.view.speed > 0) world.act({ type: 'speed', factor: 0 });
-  return world;
 }
 
 function newWorld(): World {

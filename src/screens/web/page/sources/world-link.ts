@@ -19,7 +19,7 @@ import {
 
 const worldLinkVersion = 2;
 
-interface LinkedWorld {
+export interface LinkedWorld {
   /** The simulation's options and timed actions. Not validated until `replayOfLink`. */
   readonly recipe: WorldRecipe;
   /** The simulated time to show. Null means the end of the run. */

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { actionOf, type KeyAction, keyTip, speedText } from '../../../../core/control/index.ts';
+import { repeatable } from '../input/double-clicks.ts';
 import { useKeys } from '../input/use-keys.ts';
 import type { RecordedCluster } from '../sources/recorded-cluster.ts';
 import type { TimelineProps } from './timeline.tsx';
@@ -39,11 +40,11 @@ function PlaybackControls({ cluster: { player }, leaveText, onLeave }: PlaybackP
       <button type="button" {...doing('playOrPause')}>
         {player.isPlaying ? 'Pause' : 'Play'}
       </button>
-      <button type="button" aria-label="Play slower" {...doing('playSlower')}>
+      <button type="button" aria-label="Play slower" {...doing('playSlower')} {...repeatable}>
         −
       </button>
       <output aria-label="Speed of the recording">{speedText(player.speed)}</output>
-      <button type="button" aria-label="Play faster" {...doing('playFaster')}>
+      <button type="button" aria-label="Play faster" {...doing('playFaster')} {...repeatable}>
         +
       </button>
       <button type="button" className="primary" onClick={onLeave}>

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { keyTip, presetSpeeds, speedText } from '../../../../core/control/index.ts';
+import { repeatable } from '../input/double-clicks.ts';
 import type { PageControls } from '../input/use-controls.ts';
 
 interface TimeControlsProps {
@@ -26,7 +27,7 @@ export function TimeControls({ speed, controls, mayAct, isPlayed }: TimeControls
         {isStopped ? 'Resume time' : 'Stop time'}
       </button>
       {isStopped ? (
-        <button type="button" {...doing('step')}>
+        <button type="button" {...doing('step')} {...repeatable}>
           Step
         </button>
       ) : (
