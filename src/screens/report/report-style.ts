@@ -18,6 +18,7 @@ export const reportStyle = `
 body { margin: 0; background: var(--panel); color: var(--ink); font: 15px/1.5 system-ui, sans-serif; }
 main { max-width: 1080px; margin: 0 auto; padding: 24px 16px 48px; }
 .play-report { position: absolute; top: 24px; right: 24px; padding: 8px 18px; border: 0; border-radius: 8px; background: var(--ink); color: var(--panel); font: inherit; font-weight: 600; cursor: pointer; }
+.trouble { position: fixed; inset: 8px 8px auto; z-index: 1; width: fit-content; margin-inline: auto; padding: 8px 16px; border-radius: 8px; background: var(--alert); color: var(--panel); }
 @media print { .play-report { display: none; } }
 h1 { font-size: 1.5rem; margin: 0 0 4px; }
 h2 { font-size: 1.1rem; margin: 32px 0 8px; }

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { termColour } from '../../../screens/picture/index.ts';
+import { repeatable } from '../../../screens/web/page/index.ts';
 import {
   type EntriesText,
   type LabMoment,
@@ -61,7 +62,13 @@ export function MovePanel(props: Taking & { readonly records: readonly StepRecor
 /** Returns a function that renders the button for one move. A null `step` disables it. */
 function moveButtons(onTake: Taking['onTake']) {
   return (label: string, step: LabStep | null, tip: string) => (
-    <button type="button" title={tip} aria-disabled={!step} onClick={() => step && onTake(step)}>
+    <button
+      type="button"
+      title={tip}
+      aria-disabled={!step}
+      onClick={() => step && onTake(step)}
+      {...(label === 'Write' && repeatable)}
+    >
       {label}
     </button>
   );

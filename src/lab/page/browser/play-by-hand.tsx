@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect } from 'react';
 import type { Intent } from '../../../core/control/index.ts';
 import { pluralize } from '../../../screens/picture/index.ts';
-import { scrolledByKeys, useKeys, useSize } from '../../../screens/web/page/index.ts';
+import { repeatable, scrolledByKeys, useKeys, useSize } from '../../../screens/web/page/index.ts';
 import {
   challengeStepsMax,
   type EntriesText,
@@ -81,7 +81,7 @@ function UndoButtons({ steps, shortest, onSteps }: PlayByHandProps): ReactNode {
   const isAtStart = steps.length === 0;
   return (
     <div className="lab-buttons">
-      <button type="button" title="u" aria-disabled={isAtStart} onClick={undo}>
+      <button type="button" title="u" aria-disabled={isAtStart} onClick={undo} {...repeatable}>
         Undo
       </button>
       <button type="button" aria-disabled={isAtStart} onClick={() => onSteps([])}>

@@ -1,6 +1,7 @@
 /** Lists the steps of a Raft test scenario, such as timeouts and deliveries, with buttons to move through them. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
+import { repeatable } from '../../../screens/web/page/index.ts';
 import type { Playhead } from './use-playhead.ts';
 
 interface StepListProps {
@@ -40,13 +41,25 @@ export function StepList({ sentences, playhead, notesOf }: StepListProps): React
 function PlayButtons({ at, last, isPlaying, goTo, toggle }: Playhead): ReactNode {
   return (
     <div className="lab-buttons">
-      <button type="button" title="←" aria-disabled={at === 0} onClick={() => goTo(at - 1)}>
+      <button
+        type="button"
+        title="←"
+        aria-disabled={at === 0}
+        onClick={() => goTo(at - 1)}
+        {...repeatable}
+      >
         Previous
       </button>
       <button type="button" title="Space" className="primary" onClick={toggle}>
         {isPlaying ? 'Pause' : 'Play'}
       </button>
-      <button type="button" title="→" aria-disabled={at === last} onClick={() => goTo(at + 1)}>
+      <button
+        type="button"
+        title="→"
+        aria-disabled={at === last}
+        onClick={() => goTo(at + 1)}
+        {...repeatable}
+      >
         Next
       </button>
       <output>
