@@ -91,11 +91,9 @@ export { pemBytesMax } from '../../src/programs/cli/shell/tls-files.ts';
 export { unreadEventsMax } from '../../src/programs/library/event-stream.ts';
 export { votersMax } from '../../src/screens/lesson/class-votes.ts';
 export { lessonLimits } from '../../src/screens/lesson/lesson-limits.ts';
+export { sessionLimits } from '../../src/screens/picture/command-line/command-session.ts';
 export { linkLimits } from '../../src/screens/picture/link-fields.ts';
 export { eventsListedMax } from '../../src/screens/report/report-page.ts';
 export { viewerRequestsMax, viewerWindowMs } from '../../src/screens/web/classroom.ts';
 export { recordingBytesMax } from '../../src/screens/web/index.ts';
-export {
-  connectionsMax as pageConnectionsMax,
-  messageBytesMax as pageMessageBytesMax,
-} from '../../src/screens/web/web-server.ts';
+export { connectionsMax as pageConnectionsMax } from '../../src/screens/web/web-server.ts';

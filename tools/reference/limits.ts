@@ -297,7 +297,16 @@ const watching: readonly Row[] = [
     `${count(limits.viewerRequestsMax)} in ${time(limits.viewerWindowMs)}`,
     'Further votes in that time are refused.',
   ],
-  ['Command sent from the page', bytes(limits.pageMessageBytesMax), closed],
+  [
+    'A line on the command line of the page or the terminal UI',
+    bytes(limits.sessionLimits.lineBytesMax),
+    'It is not sent.',
+  ],
+  [
+    'Unanswered lines of one command line',
+    count(limits.sessionLimits.waitingLinesMax),
+    'Further lines are not sent.',
+  ],
   [
     'Recorded data that waits for the disk',
     `${bytes(limits.messagesQueuedCharsMax)}, then ${bytes(limits.changesQueuedCharsMax)}`,

@@ -18,7 +18,7 @@ interface Pipeline {
 }
 
 /** Where a node serves clients. With `tls` the connection uses TLS. */
-interface Endpoint extends Address {
+export interface Endpoint extends Address {
   readonly tls?: ConnectionOptions | null;
 }
 
@@ -51,6 +51,13 @@ function closeOnAbort(socket: Socket, signal: AbortSignal): void {
   socket.once('close', () => sockets.delete(socket));
 }
 
+/** Starts to connect. `opened` rejects if that fails. */
+export function dial({ host, port, tls }: Endpoint): { socket: Socket; opened: Promise<unknown> } {
+  const options = { host, port, noDelay: true };
+  const socket = tls ? connectTls({ ...tls, ...options }) : connect(options);
+  return { socket, opened: once(socket, tls ? 'secureConnect' : 'connect') };
+}
+
 export class ClientConnection {
   readonly #socket: Socket;
   readonly #encode: typeof Resp.encodeRequest;
@@ -72,20 +79,19 @@ export class ClientConnection {
    * silent for `replyTimeoutMs`, or when the signal aborts.
    */
   static async open(
-    { host, port, tls }: Endpoint,
+    endpoint: Endpoint,
     replyTimeoutMs: number,
     signal?: AbortSignal,
   ): Promise<ClientConnection> {
     // Loaded lazily: the module imports the whole state machine, which most CLI subcommands do not need.
     const resp = await import('../resp/index.ts');
     signal?.throwIfAborted();
-    const options = { host, port, noDelay: true };
-    const socket = tls ? connectTls({ ...tls, ...options }) : connect(options);
+    const { socket, opened } = dial(endpoint);
     if (signal) closeOnAbort(socket, signal);
     socket.setTimeout(replyTimeoutMs, () =>
       socket.destroy(new Error(`no reply within ${replyTimeoutMs / 1000} s`)),
     );
-    await once(socket, tls ? 'secureConnect' : 'connect');
+    await opened;
     return new ClientConnection(socket, resp);
   }
 

@@ -1,6 +1,6 @@
 /** What the terminal UI needs from its caller. */
 
-import type { ClientLine, ClusterHandle, KeyAction } from '../../core/control/index.ts';
+import type { ClientLine, ClusterHandle, Connect, KeyAction } from '../../core/control/index.ts';
 import type { LineReply } from '../picture/index.ts';
 import type { Guide } from './panels/guide.ts';
 import type { GuideLook, QuitMode } from './scene.ts';
@@ -15,10 +15,10 @@ export interface Playback {
 
 export interface TuiOptions {
   readonly cluster: ClusterHandle;
-  /** Sends a Redis command that the user typed to the chosen node. If it rejects, the error is shown as the reply. */
+  /** Opens the connections for the Redis commands that the user types. Absent for a recording. */
+  readonly connect?: Connect;
+  /** Sends a line of the background writer on a connection of its own. */
   readonly sendCommand: (line: ClientLine) => Promise<LineReply>;
-  /** Sends the background writer's commands, if `sendCommand` would take them for the user's. */
-  readonly sendInBackground?: TuiOptions['sendCommand'];
   readonly quitMode: QuitMode;
   readonly stdin: NodeJS.ReadStream;
   /**

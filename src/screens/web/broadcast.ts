@@ -61,10 +61,13 @@ export class Broadcast {
   }
 
   #flushSoon(): void {
-    this.#timer ??= setTimeout(() => this.#flush(), batchIntervalMs);
+    this.#timer ??= setTimeout(() => this.flush(), batchIntervalMs);
   }
 
-  #flush(): void {
+  /** Sends what has changed without waiting for more. */
+  flush(): void {
+    if (!this.#timer) return;
+    clearTimeout(this.#timer);
     this.#timer = null;
     const changes = this.#batch;
     this.#batch = [];

@@ -5,6 +5,7 @@ import { toErrorData, unreachable } from '../../core/base/index.ts';
 import {
   type ClientLine,
   type ClusterHandle,
+  type Connect,
   checkSupported,
   readClientLine,
   stateError,
@@ -12,6 +13,7 @@ import {
 import type { LineReply } from '../picture/index.ts';
 import { encode } from './broadcast.ts';
 import type { ClassLessons, Classroom } from './classroom.ts';
+import { NodeConnections } from './node-connections.ts';
 import {
   badTokenCode,
   otherVersionCode,
@@ -26,15 +28,22 @@ import type { WebTokens } from './web-tokens.ts';
 export const greetingMsMax = 5000;
 /** Pings detect dead connections, such as those of phones that went to sleep or left the network. */
 const pingIntervalMs = 30_000;
-/** The maximum number of requests in flight per page. */
+/**
+ * The maximum number of requests of one kind in flight per page. Each kind has its own count, because those that wait
+ * for stopped time must not lock out the one that resumes it.
+ */
 const requestsMax = 32;
+/** A command line's connection ends when its page has more bytes than this to read. */
+const unreadRepliesBytesMax = 16 * 1024 ** 2;
 /** The WebSocket close code for a malformed message. */
 const protocolErrorCode = 1008;
 
 /** The cluster and services that handle the pages' requests. */
 export interface PageBackend {
   readonly cluster: ClusterHandle;
-  /** Sends typed Redis commands to the RESP port of `line.node`. */
+  /** Opens the connections of a page's command line. */
+  readonly connect: Connect;
+  /** Sends the commands of buttons and background writes, each line on a connection of its own. */
   readonly sendCommand: (line: ClientLine) => Promise<LineReply>;
   readonly lessons?: ClassLessons;
 }
@@ -51,12 +60,22 @@ export class PageConnection {
   readonly #socket: WebSocket;
   readonly #options: PageConnectionOptions;
   #right: 'act' | 'look' | null = null;
-  #pending = 0;
+  readonly #connections: NodeConnections;
+  readonly #pending = new Map<string, number>();
   #hasAnsweredPing = true;
 
   constructor(socket: WebSocket, options: PageConnectionOptions) {
     this.#socket = socket;
     this.#options = options;
+    this.#connections = new NodeConnections({
+      cluster: options.backend.cluster,
+      connect: (node, listener) => {
+        this.#checkMayAct();
+        return options.backend.connect(node, listener);
+      },
+      tell: (news) => this.#send(news),
+      isSlow: () => socket.bufferedAmount > unreadRepliesBytesMax,
+    });
     const timer = setTimeout(() => {
       if (this.#right === null) socket.close(badTokenCode, 'no token was sent');
     }, greetingMsMax);
@@ -64,6 +83,7 @@ export class PageConnection {
     socket.once('close', () => {
       clearTimeout(timer);
       clearInterval(pings);
+      this.#connections.close();
     });
     socket.on('pong', () => {
       this.#hasAnsweredPing = true;
@@ -85,6 +105,7 @@ export class PageConnection {
     }
     const request = readRequest(text);
     if (!request) this.#socket.close(protocolErrorCode, 'this is not a request');
+    else if ('connection' in request) this.#connections.take(request);
     else void this.#answer(request);
   }
 
@@ -108,15 +129,29 @@ export class PageConnection {
 
   async #answer(request: PageRequest): Promise<void> {
     const { number } = request;
-    this.#pending += 1;
     try {
-      if (this.#pending > requestsMax) throw stateError('too many requests at once');
-      this.#send({ type: 'answer', number, answer: await this.#carryOut(request) });
+      this.#send({ type: 'answer', number, answer: await this.#counted(request) });
     } catch (error) {
       this.#send({ type: 'failure', number, error: toErrorData(error) });
-    } finally {
-      this.#pending -= 1;
     }
+  }
+
+  async #counted(request: PageRequest) {
+    const isAction = request.type === 'act' && this.#right === 'act';
+    const kind = isAction ? readIntent(request.line).type : request.type;
+    const count = (step: number) => this.#pending.set(kind, (this.#pending.get(kind) ?? 0) + step);
+    if (this.#pending.get(kind) === requestsMax)
+      throw stateError(`not sent: ${requestsMax} requests like this one are waiting for an answer`);
+    count(1);
+    try {
+      return await this.#carryOut(request);
+    } finally {
+      count(-1);
+    }
+  }
+
+  #checkMayAct(): void {
+    if (this.#right !== 'act') throw stateError('this page only looks');
   }
 
   async #carryOut(request: PageRequest) {
@@ -127,7 +162,7 @@ export class PageConnection {
       classroom.take(this.#socket, lessonRequest);
       return [];
     }
-    if (this.#right !== 'act') throw stateError('this page only looks');
+    this.#checkMayAct();
     switch (request.type) {
       case 'act': {
         const intent = readIntent(request.line);

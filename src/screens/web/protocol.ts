@@ -7,7 +7,13 @@
  */
 
 import type { ErrorData } from '../../core/base/index.ts';
-import type { Answers, ClusterView, Question, Telemetry } from '../../core/control/index.ts';
+import type {
+  Answers,
+  Arrival,
+  ClusterView,
+  Question,
+  Telemetry,
+} from '../../core/control/index.ts';
 import type { ControllerRequest, ControllerState } from '../lesson/index.ts';
 import type { LineReply } from '../picture/index.ts';
 
@@ -21,13 +27,39 @@ export interface Greeting {
   readonly token: string;
 }
 
+/** The maximum size of a message from a page: enough for a Redis command with its value. */
+export const messageBytesMax = 64 * 1024;
+
 export type PageRequest = RequestBody & { readonly number: number };
+
+/** What the page's command line does with its connections to nodes, which it numbers. Only `ConnectionNews` answers. */
+export type ConnectionOrder = { readonly connection: number } & (
+  | { readonly type: 'connect'; readonly node: string }
+  | { readonly type: 'typed'; readonly line: string }
+  | { readonly type: 'disconnect' }
+);
+
+export type ConnectionNews = { readonly connection: number } & (
+  | { readonly type: 'arrivals'; readonly arrivals: string }
+  | { readonly type: 'lost'; readonly why: string; readonly wasOpen: boolean }
+);
+
+/** Integers beyond 2^53 travel as strings. */
+export function writeArrivals(arrivals: readonly Arrival[]): string {
+  return JSON.stringify(arrivals, (_, value) => (typeof value === 'bigint' ? `${value}` : value));
+}
+
+export function readArrivals(json: string): readonly Arrival[] {
+  return JSON.parse(json, (key, value) =>
+    key === 'value' && typeof value === 'string' ? BigInt(value) : value,
+  );
+}
 
 export type RequestBody =
   /** Runs a `leto-cluster` subcommand, such as `kill n1`. */
   | { readonly type: 'act'; readonly line: string }
   | { readonly type: 'ask'; readonly question: Question }
-  /** Sends a Redis command, as typed, to a node. */
+  /** Sends Redis commands to a node on a connection of their own. */
   | { readonly type: 'command'; readonly node: string; readonly line: string }
   | { readonly type: 'lesson'; readonly action: ControllerRequest };
 
@@ -50,9 +82,12 @@ export type ServerMessage =
       readonly number: number;
       readonly answer: readonly string[] | Answers[Question['type']] | LineReply;
     }
-  | { readonly type: 'failure'; readonly number: number; readonly error: ErrorData };
+  | { readonly type: 'failure'; readonly number: number; readonly error: ErrorData }
+  | ConnectionNews;
 
 /** The code with which the server closes the connection of a page without a valid token. */
 export const badTokenCode = 4401;
 /** The WebSocket close code for a page with a different protocol version. */
 export const otherVersionCode = 4426;
+/** The close code with which the server says that its cluster has ended. */
+export const endedCode = 4410;

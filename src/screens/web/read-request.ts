@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { badOption } from '../../core/base/index.ts';
 import { type Intent, parseVerbLine } from '../../core/control/index.ts';
-import type { Greeting, PageRequest } from './protocol.ts';
+import type { ConnectionOrder, Greeting, PageRequest } from './protocol.ts';
 
 const whole = v.pipe(v.number(), v.safeInteger());
 const bound = v.nullish(whole, null);
@@ -44,6 +44,9 @@ const request = v.variant('type', [
   v.object({ type: v.literal('ask'), number: whole, question }),
   v.object({ type: v.literal('command'), number: whole, node, line }),
   v.object({ type: v.literal('lesson'), number: whole, action: lessonRequest }),
+  v.object({ type: v.literal('connect'), connection: whole, node }),
+  v.object({ type: v.literal('typed'), connection: whole, line }),
+  v.object({ type: v.literal('disconnect'), connection: whole }),
 ]);
 
 /** Parses a page's `hello`, or returns null. Accepts a missing token, so that a version mismatch can be reported. */
@@ -52,7 +55,7 @@ export function readGreeting(text: string): Required<Greeting> | null {
 }
 
 /** Parses a request, or returns null if it is malformed. Range checks are left to the handlers. */
-export function readRequest(text: string): PageRequest | null {
+export function readRequest(text: string): PageRequest | ConnectionOrder | null {
   return read(request, text);
 }
 

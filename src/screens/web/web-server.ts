@@ -6,13 +6,14 @@ import { Classroom } from './classroom.ts';
 import { answerWith, closeServer, isOwnRequest, listenOn } from './http-document.ts';
 import { type PageBackend, PageConnection } from './page-connection.ts';
 import { pageDocument } from './page-html.ts';
+import { endedCode, messageBytesMax } from './protocol.ts';
 import { viewerAddresses } from './viewer-addresses.ts';
 import { WebTokens } from './web-tokens.ts';
 
 /** The maximum number of concurrent connections: enough for a class of students, with headroom. */
 export const connectionsMax = 500;
-/** The maximum size of a message from a page: enough for a Redis command with its value. */
-export const messageBytesMax = 64 * 1024;
+/** How long a page may take to confirm that the cluster has ended. */
+const farewellMsMax = 500;
 const headersMsMax = 10_000;
 
 interface WebServerOptions {
@@ -30,11 +31,14 @@ interface WebAddress {
   readonly viewer: string;
 }
 
+/** Stops serving. Unless it is told that the cluster has ended, a page keeps trying to connect. */
+type Close = (how?: { readonly hasClusterEnded: boolean }) => Promise<void>;
+
 export class WebServer {
   readonly address: WebAddress;
-  readonly close: () => Promise<void>;
+  readonly close: Close;
 
-  private constructor(address: WebAddress, close: () => Promise<void>) {
+  private constructor(address: WebAddress, close: Close) {
     this.address = address;
     this.close = close;
   }
@@ -72,9 +76,17 @@ export class WebServer {
     });
     http.once('close', () => classroom?.close());
     const presenter = `${site}/#${tokens.presenter}`;
-    return new WebServer({ presenter, viewer: invitation.addresses[0] ?? '' }, () => {
-      for (const page of sockets.clients) page.terminate();
-      return closeServer(http);
+    return new WebServer({ presenter, viewer: invitation.addresses[0] ?? '' }, async (how) => {
+      const terminate = () => {
+        for (const page of sockets.clients) page.terminate();
+      };
+      if (how?.hasClusterEnded) {
+        broadcast.flush();
+        for (const page of sockets.clients) page.close(endedCode);
+      }
+      const timer = setTimeout(terminate, farewellMsMax);
+      if (!how?.hasClusterEnded) terminate();
+      await closeServer(http).finally(() => clearTimeout(timer));
     });
   }
 }

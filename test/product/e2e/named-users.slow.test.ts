@@ -8,7 +8,7 @@ import { nodeId } from '../../../src/core/control/index.ts';
 import { LocalCluster } from '../../../src/engines/cluster/index.ts';
 import { attachToMembers } from '../../../src/engines/remote/index.ts';
 import { tools } from '../../../src/node/client/index.ts';
-import { sendCommandToNode } from '../../../src/programs/cli/cluster/verbs/send-command-to-node.ts';
+import { withClient } from '../../../src/programs/cli/cluster/show/web-page.ts';
 import { LetoNodes, LetoProcess, secretFlags, until } from '../../helpers/leto.ts';
 import { connectTo } from '../../helpers/load.ts';
 import { Program } from '../../helpers/program.ts';
@@ -150,9 +150,9 @@ test('leto -backup and attach --join work as users with the listed rules', async
   await cluster.dispatch(snapshot);
   await cluster.dispatch({ type: 'transfer', target: 'id2' });
   const line = { node: nodeId('id1'), text: '', commands: [['acl', 'whoami']] };
-  const typed = await sendCommandToNode(cluster, line, { user: 'admin', password: 'shared' });
+  const typed = await withClient(cluster, { user: 'admin', password: 'shared' }).sendCommand(line);
   assert.deepEqual(typed.lines, ['"admin"']);
-  const anonymous = await sendCommandToNode(cluster, line, { password: 'shared' });
+  const anonymous = await withClient(cluster, { password: 'shared' }).sendCommand(line);
   assert.match(anonymous.lines.join(), /NOAUTH .* name another with attach --user/);
 });
 

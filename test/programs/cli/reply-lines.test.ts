@@ -23,7 +23,10 @@ const shown: readonly (readonly [RespReply, readonly string[]])[] = [
   [array(), ['(empty array)']],
   [array(bulk('a'), integer(1)), ['1) "a"', '2) (integer) 1']],
   [array(array(bulk('a'), bulk('b')), bulk('c')), ['1) 1) "a"', '   2) "b"', '2) "c"']],
-  [{ type: 'map', pairs: [[bulk('a'), integer(1)]] }, ['1) "a"', '2) (integer) 1']],
+  [{ type: 'map', pairs: [[bulk('a'), integer(1)]] }, ['1# "a" => (integer) 1']],
+  [bulk('\xc2\x9b\xe2\x80\xae'), ['"\\xc2\\x9b\\xe2\\x80\\xae"']],
+  [{ type: 'error', text: 'ERR \x1b[2J' }, ['(error) ERR \\x1b[2J']],
+  [{ type: 'bulk', bytes: 'a\r\n\x1bb\r\n', resp3: 'text' }, ['a', '\\x1bb']],
 ];
 
 for (const [reply, lines] of shown) {

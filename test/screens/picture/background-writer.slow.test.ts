@@ -11,7 +11,7 @@ import {
 } from '../../../src/core/control/index.ts';
 import { LocalCluster } from '../../../src/engines/cluster/index.ts';
 import { LiveLab } from '../../../src/lab/grader/live/live-lab.ts';
-import { sendCommandToNode } from '../../../src/programs/cli/cluster/verbs/send-command-to-node.ts';
+import { withClient } from '../../../src/programs/cli/cluster/show/web-page.ts';
 import { BackgroundWriter, noWrites, TimelineSampler } from '../../../src/screens/picture/index.ts';
 import { skip } from '../../engines/sentinel/engine.ts';
 import { until } from '../../helpers/leto.ts';
@@ -37,7 +37,7 @@ async function start(t: TestContext, engine: 'raft' | 'sentinel' | 'lab'): Promi
 }
 
 const sendTo = (cluster: ClusterHandle, node: string, line: string) =>
-  sendCommandToNode(cluster, readClientLine(line, node, cluster.view()), {});
+  withClient(cluster, {}).sendCommand(readClientLine(line, node, cluster.view()));
 
 /**
  * Starts a background writer, and keeps an independent record of each acknowledged write. A test can delay the replies

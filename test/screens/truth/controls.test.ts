@@ -159,52 +159,6 @@ test('a key is no shortcut with a modifier, behind the help, or in a text field'
     assert.deepEqual(server.take(), ['pause n1', 'kill n1']);
   }));
 
-test('the command line sends commands and verbs, and keeps the latest three commands with their own replies', () =>
-  withLivePage(cluster, async (user, server) => {
-    const numbers = [];
-    await user.press(':');
-    for (const line of ['ping', ' get a ', 'n2> set a 1', '', 'nope']) {
-      await user.fill('.command-line input', line);
-      assert.deepEqual(user.texts('.command-line label'), [line.startsWith('n2') ? ':' : 'n1>']);
-      assert.ok(await user.fire('.command-line', 'submit'));
-      numbers.push(server.number);
-    }
-    const [, get = 0, set = 0] = numbers;
-    await server.say(
-      { type: 'answer', number: set, answer: { lines: ['(error) UNCERTAIN'], isFailure: true } },
-      { type: 'answer', number: get, answer: { lines: ['"7"'], isFailure: false } },
-    );
-    assert.deepEqual(user.texts('.exchanges b'), ['n1> get a', 'n2> set a 1', 'n1> nope']);
-    assert.deepEqual(user.texts('.exchanges span'), [
-      '"7"',
-      '(error) UNCERTAIN',
-      'waiting for an answer …',
-    ]);
-    await server.say({
-      type: 'failure',
-      number: server.number,
-      error: { code: 'LETO_NODE_STATE', message: 'dead' },
-    });
-    assert.deepEqual(user.attributes('.exchanges span', 'class'), [
-      'success',
-      'uncertain',
-      'failure',
-    ]);
-    await user.fill('.command-line input', 'kill lea');
-    assert.ok(await user.fire('.command-line input', 'keydown', { key: 'Tab' }));
-    await user.fire('.command-line', 'submit');
-    await user.fire('.command-line', 'submit');
-    await user.press('p');
-    assert.deepEqual(server.take(), [
-      'n1> ping',
-      'n1> get a',
-      'n1> n2> set a 1',
-      'n1> nope',
-      'kill leader',
-      'pause n1',
-    ]);
-  }));
-
 test('dragging a line between nodes partitions them, and clicking a faulty link or a wall heals only that', () =>
   withLivePage(cluster, async (user, server) => {
     const node = user.find('[data-node=n2]');

@@ -3,7 +3,12 @@
 import assert from 'node:assert/strict';
 import type { Element } from 'happy-dom';
 import type { ClusterView } from '../../../src/core/control/index.ts';
-import type { Greeting, PageRequest, ServerMessage } from '../../../src/screens/web/protocol.ts';
+import type {
+  ConnectionOrder,
+  Greeting,
+  PageRequest,
+  ServerMessage,
+} from '../../../src/screens/web/protocol.ts';
 import { nowMs } from '../tui/panel-fixtures.ts';
 import { importFromPage, type Tab, withTab } from './page-in-node.ts';
 import { all, textOf } from './reading.ts';
@@ -68,7 +73,7 @@ export class User {
 /** The server's end of the page's WebSockets. */
 class FakeServer {
   readonly user: User;
-  readonly received: (Greeting | PageRequest)[] = [];
+  readonly received: (Greeting | PageRequest | ConnectionOrder)[] = [];
   readonly sockets: FakeSocket[] = [];
 
   constructor(user: User) {
@@ -91,13 +96,14 @@ class FakeServer {
 
   /** The number of the latest request. */
   get number(): number {
-    return this.received.filter((one) => one.type !== 'hello').at(-1)?.number ?? 0;
+    return this.received.filter((one) => 'number' in one).at(-1)?.number ?? 0;
   }
 
   /** Returns what the page has asked to be done since the last call. */
   take(): unknown[] {
     return this.received.splice(0).flatMap((one): unknown => {
       if (one.type === 'command') return `${one.node}> ${one.line}`;
+      if (one.type === 'typed') return one.line;
       if (one.type === 'lesson') return one.action;
       return one.type === 'act' ? one.line : [];
     });

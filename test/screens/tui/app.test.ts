@@ -306,15 +306,16 @@ test('a typed command is sent to the selected node and its reply shown', async (
   shown.close();
 });
 
-test('late replies join their own commands among the last 100, and undo nothing that was typed meanwhile', async (t) => {
+test('late replies join their own commands, and undo nothing that was typed meanwhile', async (t) => {
   const cluster = new FakeCluster(healthy());
   const answers: (() => void)[] = [];
   cluster.reply = ({ text }) =>
     new Promise((resolve) => answers.push(() => resolve({ lines: [text], isFailure: false })));
-  const options = { cluster, sendCommand: cluster.sendCommand, quitMode: 'stop' } as const;
+  const { connect, sendCommand } = cluster;
+  const options = { cluster, connect, sendCommand, quitMode: 'stop' } as const;
   const controls = new Controls(options, { redraw() {}, suspend() {}, quit() {} });
   t.after(() => controls.stop());
-  const commands = Array.from({ length: 102 }, (_, at) => `n1> get ${at}`);
+  const commands = Array.from({ length: 100 }, (_, at) => `n${1 + (at % 2)}> get ${at}`);
   for (const command of commands) {
     controls.paste(`:${command}`);
     controls.press(['Enter']);
@@ -323,9 +324,10 @@ test('late replies join their own commands among the last 100, and undo nothing 
   const before = controls.current();
   for (const answer of answers.toReversed()) answer();
   await nextTurn();
-  const transcript = commands
-    .slice(2)
-    .map((command) => ({ command, reply: [command], isFailure: false }));
+  const transcript = commands.map((command, at) => ({
+    ...{ number: at + 1, command, reply: [command] },
+    ...{ isFailure: false, isWaiting: false },
+  }));
   assert.deepEqual(controls.current(), { ...before, transcript });
 });
 
@@ -348,8 +350,16 @@ test('a typed command that cannot be parsed or sent shows the error', async () =
   const shown = await show(healthy(), usual);
   await after(shown, ':get "a\r', 'a quote is not closed');
   shown.cluster.reply = () => Promise.reject(new LetoError('LETO_NODE_STATE', 'n1 is silent'));
-  await after(shown, ':get a\r', '✗ n1 is silent');
+  await after(shown, ':get a\r', '✗ not sent: n1 does not answer: n1 is silent');
   shown.close();
+});
+
+test('Esc cancels a typed command that waits, and leaves its panel open', async (t) => {
+  const shown = await show(healthy(), usual);
+  t.after(shown.close);
+  shown.cluster.reply = () => new Promise(() => {});
+  await after(shown, ':blpop q 0\r', 'waiting for an answer … Esc cancels');
+  assert.match(await after(shown, '\x1b', '✗ cancelled'), /╭ Client/);
 });
 
 test('pasting several lines at the command prompt inserts only the first, and sends nothing until Enter is pressed', async () => {

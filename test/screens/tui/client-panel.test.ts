@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { Exchange } from '../../../src/screens/picture/index.ts';
 import { clientPanel } from '../../../src/screens/tui/panels/client-panel.ts';
-import type { ClientExchange } from '../../../src/screens/tui/scene.ts';
 import { healthy } from './fixtures.ts';
 import { checkPanelGolden, linesOf, sceneOf, textOf } from './panel-fixtures.ts';
 
@@ -10,8 +10,8 @@ function exchange(
   command: string,
   reply: readonly string[],
   isFailure = false,
-): ClientExchange {
-  return { command: `${node}> ${command}`, reply, isFailure };
+): Exchange {
+  return { number: 1, command: `${node}> ${command}`, reply, isFailure, isWaiting: false };
 }
 
 const transcript = [
@@ -58,6 +58,15 @@ test('control characters in commands and replies do not corrupt the screen', () 
   const [, command, reply] = textOf(
     linesOf(clientPanel, sceneOf(healthy(), { transcript: [evil] }), 60, 3),
   ).split('\n');
-  assert.equal(command, 'n1> get [2J');
-  assert.equal(reply, '✗ " [2J "');
+  assert.equal(command, 'n1> get \\x1b[2J');
+  assert.equal(reply, '✗ "\\x1b[2J\\x07"');
+});
+
+test('a value keeps its spaces and letters, and a pushed message has no command above it', () => {
+  const get = exchange('n1', 'get a', ['"Zoë  日本"']);
+  const transcript = [get, { ...get, command: '', reply: ['1) "message"'] }];
+  assert.match(
+    textOf(linesOf(clientPanel, sceneOf(healthy(), { transcript }), 60, 4)),
+    /\nn1> get a\n"Zoë {2}日本"\n1\) "message"$/,
+  );
 });

@@ -236,6 +236,24 @@ export class FakeCluster implements ClusterHandle {
     return this.reply(line);
   };
 
+  /** Answers each typed line with the text of `reply`, in the order of the lines. */
+  readonly connect: NonNullable<TuiOptions['connect']> = (_, listener) => {
+    let earlier = Promise.resolve();
+    return {
+      close: () => {},
+      send: (line) => {
+        const asked = this.sendCommand(line);
+        earlier = earlier
+          .then(() => asked)
+          .then(({ lines }) => ({ type: 'simple', text: lines.join() }) as const)
+          .then((reply) =>
+            listener.onArrivals(line.commands.map(() => ({ kind: 'answer', reply }))),
+          )
+          .catch((error) => listener.onLost(error.message, false));
+      },
+    };
+  };
+
   readonly ask: ClusterHandle['ask'] = async (question) => {
     this.questions.push(question);
     return answerTo(question) as never;

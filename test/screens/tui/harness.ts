@@ -67,7 +67,7 @@ export async function show(
   const controls = new Controls(
     {
       cluster,
-
+      connect: cluster.connect,
       sendCommand: cluster.sendCommand,
       quitMode: 'stop',
       ...options,

@@ -61,7 +61,9 @@ test("the client's line adds an older request that waits, and then the messages 
   ]);
   assert.match(paintPlain(lineWith(-1)), /^client {2}n1> GET a → no +n2,n3→n1 ack$/);
   assert.equal(lineWith(0).at(-1)?.tone, 'alert');
-  const transcript = [{ command: 'n2> get b', reply: [], isFailure: false }];
+  const transcript = [
+    { number: 1, command: 'n2> get b', reply: [], isFailure: false, isWaiting: true },
+  ];
   assert.equal(
     paintPlain(requestLine(sceneOf({ ...healthy(), supports: [] }, { transcript }), 80)),
     'client  n2> get b → waiting …',

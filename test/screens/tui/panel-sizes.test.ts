@@ -126,6 +126,8 @@ const someUi = fc.record({
     fc.record({
       command: text.map((words) => `n1> ${words}`),
       reply: fc.array(text, { maxLength: 5 }),
+      number: fc.nat(),
+      isWaiting: fc.boolean(),
       isFailure: fc.boolean(),
     }),
     { maxLength: 8 },

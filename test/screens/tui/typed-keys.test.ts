@@ -11,12 +11,12 @@ import { FakeCluster, healthy } from './fixtures.ts';
 /** Returns the actions that the input caused, and the text left in the prompt. */
 function outcomeOf(reads: readonly string[], isGuided = false) {
   const cluster = new FakeCluster(healthy());
-  const { sendCommand } = cluster;
+  const { connect, sendCommand } = cluster;
   const others: string[] = [];
   const press = (key: string) => key === 'Enter' && others.push('go') > 0;
   const guide = isGuided ? { guide: { ...noGuide, press } } : {};
   const controls = new Controls(
-    { cluster, sendCommand, quitMode: 'stop', ...guide },
+    { cluster, connect, sendCommand, quitMode: 'stop', ...guide },
     { redraw: () => {}, suspend: () => {}, quit: () => others.push('quit') },
   );
   for (const keys of reads.map(keyNames)) {

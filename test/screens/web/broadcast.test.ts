@@ -108,7 +108,7 @@ test('a page is disconnected after five seconds without a token, or thirty witho
   assert.deepEqual([30_000, 30_000].map(sentAfter), ['|ping', '|terminate']);
 });
 
-test('a page may have 32 requests under way at once', async (t) => {
+test('a page may have 32 requests of one kind under way at once', async (t) => {
   const page = connect(true);
   t.after(() => page.emit('close'));
   for (const count of [33, 32]) {
@@ -121,6 +121,20 @@ test('a page may have 32 requests under way at once', async (t) => {
       ...Array(count - 32).fill('failure'),
     ]);
   }
+});
+
+test('writes and actions that wait for stopped time do not lock out the action that resumes it', async (t) => {
+  const page = connect(true);
+  t.after(() => page.emit('close'));
+  page.sent.length = 0;
+  const say = (request: object) => page.emit('message', JSON.stringify({ number: 1, ...request }));
+  for (let count = 0; count < 32; count += 1) {
+    say({ type: 'command', node: 'n1', line: 'set a 1' });
+    say({ type: 'act', line: 'snapshot n1' });
+  }
+  say({ type: 'act', line: 'speed 1' });
+  await setImmediate();
+  assert.deepEqual(page.sent, Array(65).fill('answer'));
 });
 
 test('a viewer may make twenty requests in ten seconds, and a page gets the state of the lesson only when it changes', (t) => {

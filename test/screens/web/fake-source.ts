@@ -33,6 +33,7 @@ export class FakeSource implements PageBackend {
   readonly #listeners = new Set<(telemetry: Telemetry) => void>();
   readonly view = () => healthy();
   readonly nowMs = () => 0;
+  readonly connect = () => ({ send: () => {}, close: () => {} });
   readonly sendCommand = async () => ({ lines: ['OK'], isFailure: false });
 
   get isWatched(): boolean {

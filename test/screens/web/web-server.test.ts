@@ -14,6 +14,7 @@ import { WebServer } from '../../../src/screens/web/index.ts';
 import { greetingMsMax } from '../../../src/screens/web/page-connection.ts';
 import {
   badTokenCode,
+  endedCode,
   otherVersionCode,
   type ServerMessage,
 } from '../../../src/screens/web/protocol.ts';
@@ -150,6 +151,18 @@ test("the presenter's token can change the cluster, and a viewer's token is read
     assert.match((await viewerPage.received('failure', number)).error.message, /only looks/);
   }
   assert.equal(served.source.actions.length, 1);
+  viewerPage.say({ type: 'connect', connection: 1, node: 'n1' });
+  assert.match((await viewerPage.received('lost')).why, /only looks/);
+});
+
+test('a page learns from the close code that its cluster has ended', async (t) => {
+  const served = await serve(t);
+  const page = new FakePage(t, served);
+  await page.greet(tokenOf(served.server.address.viewer));
+  await page.received('view');
+  const closed = once(page.socket, 'close');
+  await served.server.close({ hasClusterEnded: true });
+  assert.equal((await closed)[0], endedCode);
 });
 
 test("a viewer receives the lesson without the presenter's notes, and cannot control it", async (t) => {

@@ -14,7 +14,9 @@ import { readSendLine, shownSendLine } from './send-line.ts';
 /** A parsed line of Redis commands, to be sent to one node over one connection. */
 export interface ClientLine {
   readonly node: NodeId;
-  /** The line with its node made explicit, as in `n2> set a 1`. Parsing it again gives the same result. */
+  /** True if the user gave the node's id. The leader and the selected node may change from one line to the next. */
+  readonly isNodeFixed?: boolean;
+  /** The line with its node made explicit, as in `n2> set a 1`. Parsing it again gives the same commands. */
   readonly text: string;
   /** The commands to send, with any repetition (`5 x`) expanded. */
   readonly commands: readonly (readonly ByteString[])[];
@@ -50,7 +52,8 @@ export function readClientLine(text: string, selected: string, view: ClusterView
   const commands = readSendLine(rest, times);
   checkSupported(view, commands.every(isGetOrSet) ? 'getAndSet' : 'allCommands');
   const node = resolveNodeOrLeader(view, name === '' ? selected : name);
-  return { node, text: clientLineText(node, rest, times), commands };
+  const isNodeFixed = name.toLowerCase() === node.toLowerCase();
+  return { node, isNodeFixed, text: clientLineText(node, rest, times), commands };
 }
 
 /** Returns a typed line as a screen may show it: `n1> auth sesame` becomes `n1> auth (hidden)`. */

@@ -8,30 +8,25 @@ import { Listeners, toErrorData } from '../../../core/base/index.ts';
 import {
   type Act,
   actionOf,
-  type ClientLine,
   type ClusterHandle,
   type ClusterView,
   type Intent,
   isAboutSituation,
   readClientLine,
-  shownClientLine,
   shownCommand,
   situationOf,
   verbLineOf,
 } from '../../../core/control/index.ts';
-import { BackgroundWriter, HistoryReader, type LogGrid } from '../../picture/index.ts';
+import {
+  BackgroundWriter,
+  CommandSession,
+  HistoryReader,
+  type LogGrid,
+} from '../../picture/index.ts';
 import type { ExternalStore } from '../external-store.ts';
 import type { Band } from '../layout/arrange.ts';
 import { followGuide, wantsPanels } from '../layout/focus.ts';
-import {
-  type ClientExchange,
-  exchangesKeptMax,
-  initialUi,
-  type Scene,
-  type StatusNote,
-  selectedNode,
-  type UiState,
-} from '../scene.ts';
+import { initialUi, type Scene, type StatusNote, selectedNode, type UiState } from '../scene.ts';
 import type { MouseInput } from '../terminal/input-parser.ts';
 import type { TuiOptions } from '../tui-options.ts';
 import { actsOnSelected, decide } from './decide.ts';
@@ -61,6 +56,7 @@ export class Controls implements ExternalStore<UiState> {
   readonly #logReader: LogReader;
   #ui: UiState;
   #isMarkShown = true;
+  readonly #session: CommandSession | undefined;
   /** The last action on the cluster at the time when the status note was written. */
   #actOfNote: Act | null;
   /** The situation in which the status note holds, if it is a refusal. Otherwise null. */
@@ -68,15 +64,17 @@ export class Controls implements ExternalStore<UiState> {
 
   constructor(options: ControlOptions, terminal: Terminal) {
     this.#options = options;
-    const { quitMode, greeting, sendInBackground = options.sendCommand } = options;
+    const { quitMode, greeting, connect, sendCommand } = options;
     const note = greeting === undefined ? null : { text: greeting, isFailure: false };
     this.#ui = { ...initialUi, quitMode, note };
     this.#actOfNote = this.#view().lastAct;
     this.#terminal = terminal;
+    this.#session = connect && new CommandSession(connect);
+    this.#session?.transcript.subscribe(() => this.#showTranscript());
     const ask: ClusterHandle['ask'] = async (question) => options.cluster.ask(question);
     this.#backgroundWriter = new BackgroundWriter({
       view: () => this.#view(),
-      send: (node, words) => sendInBackground(readClientLine(words.join(' '), node, this.#view())),
+      send: (node, words) => sendCommand(readClientLine(words.join(' '), node, this.#view())),
       ask,
       onChange: (writes) => this.#show({ ...this.#ui, writes }),
     });
@@ -101,8 +99,16 @@ export class Controls implements ExternalStore<UiState> {
   press(keys: readonly string[]): void {
     for (const key of keys) {
       if (this.#ui.note?.isFailure) this.#setNote(null);
-      if (!this.#isForGuide(key)) this.#perform(this.#decide(key));
+      if (this.#cancels(key)) this.#session?.cancel();
+      else if (!this.#isForGuide(key)) this.#perform(this.#decide(key));
     }
+  }
+
+  /** While the panel of replies is open, Esc first ends what it waits for. */
+  #cancels(key: string): boolean {
+    const { prompt, isHelpOpen, opened } = this.#ui;
+    const isFree = !prompt && !isHelpOpen && opened[0] === 'client';
+    return key === 'Esc' && isFree && this.#session?.isCancellable === true;
   }
 
   /**
@@ -157,6 +163,7 @@ export class Controls implements ExternalStore<UiState> {
   /** Resets the focus, scrolling and status message. Called when a lesson begins a step. */
   beginStep(): void {
     this.#perform({ type: 'update', ui: { ...followGuide(this.#ui), note: null } });
+    this.#session?.startAfresh();
   }
 
   stopWrites(): void {
@@ -176,6 +183,7 @@ export class Controls implements ExternalStore<UiState> {
   }
 
   stop(): void {
+    this.#session?.close();
     this.#backgroundWriter.stop();
     this.#inspector.watch(null);
     this.#historyReader.watch(null);
@@ -199,7 +207,7 @@ export class Controls implements ExternalStore<UiState> {
   #perform(decision: UiDecision): void {
     if ('ui' in decision) this.#show(decision.ui);
     if (decision.type === 'dispatch') void this.#dispatch(decision.intent);
-    else if (decision.type === 'sendCommand') void this.#sendCommand(decision.line);
+    else if (decision.type === 'sendCommand') void this.#session?.run(decision.line);
     else if (decision.type !== 'update') this.#terminal[decision.type]();
     this.#backgroundWriter.setRunning(this.#ui.isWriting);
     this.#historyReader.watch(this.#ui.entryHistory && this.#ui.entry);
@@ -219,27 +227,16 @@ export class Controls implements ExternalStore<UiState> {
     }
   }
 
-  async #sendCommand(line: ClientLine): Promise<void> {
-    const command = shownClientLine(line.text);
-    const exchange: ClientExchange = { command, reply: [], isFailure: false };
-    const { transcript } = this.#ui;
-    this.#show({ ...this.#ui, transcript: [...transcript.slice(1 - exchangesKeptMax), exchange] });
-    const { lines: reply, isFailure } = await this.#replyTo(line);
-    const answered = this.#ui.transcript.map((one) =>
-      one === exchange ? { ...one, reply, isFailure } : one,
-    );
-    this.#show({ ...this.#ui, transcript: answered });
-    // Show the reply in the status line: during a lesson the client panel is hidden, and only the replies to reads and
+  #showTranscript(): void {
+    const before = this.#ui.transcript;
+    const transcript = this.#session?.transcript.exchanges() ?? [];
+    this.#show({ ...this.#ui, transcript });
+    // Show the news in the status line: during a lesson the client panel is hidden, and only the replies to reads and
     // writes appear elsewhere.
-    if (this.#options.guide) this.#setNote({ text: `${command} → ${reply.join('; ')}`, isFailure });
-  }
-
-  async #replyTo(line: ClientLine) {
-    try {
-      return await this.#options.sendCommand(line);
-    } catch (error) {
-      return { lines: [toErrorData(error).message], isFailure: true };
-    }
+    const news = transcript.findLast((one) => !one.isWaiting && !before.includes(one));
+    if (!news || !this.#options.guide) return;
+    const { command, reply, isFailure } = news;
+    this.#setNote({ text: (command && `${command} → `) + reply.join('; '), isFailure });
   }
 
   #inspectionTarget() {

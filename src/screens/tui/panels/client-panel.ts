@@ -1,9 +1,10 @@
 /** The panel of commands sent to nodes and their replies, as redis-cli shows them. */
 
-import { cut, wrap } from '../../picture/index.ts';
-import { type ClientExchange, type Scene, selectedNode } from '../scene.ts';
+import { withVisibleControls } from '../../../core/base/index.ts';
+import { cut, type Exchange, wrap } from '../../picture/index.ts';
+import { type Scene, selectedNode } from '../scene.ts';
 import type { Line } from '../terminal/paint.ts';
-import { alert, oneLine, quiet, strong } from '../text/format.ts';
+import { alert, quiet, strong } from '../text/format.ts';
 import type { Frame } from '../text/frame.ts';
 import type { Panel } from './panel.ts';
 import { scrollLabel, visibleItems } from './visible-items.ts';
@@ -25,18 +26,20 @@ function draw({ view, ui, isReadOnly }: Scene, columns: number, rows: number): F
 /** The maximum number of lines shown per reply. The rest appear as "and N more lines". */
 const replyLinesMax = 200;
 
-function exchangeLines({ command, reply, isFailure }: ClientExchange, columns: number): Line[] {
+function exchangeLines(exchange: Exchange, columns: number): Line[] {
+  const { command, reply, isFailure, isWaiting } = exchange;
   const prompt = command.slice(0, command.indexOf('> ') + 2);
-  const words = oneLine(command.slice(prompt.length));
+  const words = withVisibleControls(command.slice(prompt.length));
   const shown = reply.slice(0, replyLinesMax);
   const missing = reply.length - shown.length;
   const more: Line[] = missing > 0 ? [[quiet(`and ${missing} more lines`)]] : [];
   return [
-    [strong(prompt), { text: cut(words, columns - prompt.length) }],
+    ...(command === '' ? [] : [[strong(prompt), { text: cut(words, columns - prompt.length) }]]),
     ...shown
       .flatMap((line, at) => replyLines(line, isFailure && at === 0, columns))
       .map((text): Line => [isFailure ? alert(text) : { text }]),
     ...more,
+    ...(isWaiting ? [[quiet(cut('waiting for an answer … Esc cancels', columns))]] : []),
   ];
 }
 
@@ -46,7 +49,7 @@ const rowsPerReplyLineMax = 3;
 function replyLines(line: string, isMarked: boolean, columns: number): string[] {
   const indent = cut(/^ */.exec(line)?.[0] ?? '', Math.floor(columns / 2));
   const texts = wrap(
-    oneLine(line),
+    withVisibleControls(line).trim(),
     columns - indent.length - failureMark.length,
     rowsPerReplyLineMax,
   );

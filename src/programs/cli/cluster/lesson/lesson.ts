@@ -193,8 +193,8 @@ async function teachOnScreen(teaching: Teaching): Promise<LessonOutcome> {
   outcome.catch(() => {});
   await showTui({ mouse: true }, flags, {
     cluster: host,
-    sendCommand: (line) => host.sendCommand(line),
-    sendInBackground: (line) => {
+    connect: host.connect,
+    sendCommand: (line) => {
       host.recordBackgroundWrite(line);
       return withClient(host.cluster, {}).sendCommand(line);
     },

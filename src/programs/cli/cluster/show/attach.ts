@@ -71,7 +71,8 @@ async function attach(flags: AttachFlags, globals: GlobalOptions): Promise<void>
     const backend = withClient(cluster, lineAccessOf(access));
     const disconnected = new AbortController();
     const closed = client.untilClosed().then(() => disconnected.abort());
-    if (wantsPage(flags)) return servePage(backend, flags, globals, closed);
+    const hasEnded = async () => !(await isClusterRunning(name));
+    if (wantsPage(flags)) return servePage(backend, flags, globals, closed.then(hasEnded));
     await showTui(flags, globals, { ...asGuest(backend, flags), signal: disconnected.signal });
     if (disconnected.signal.aborted) await reportDisconnect(name);
     else
@@ -110,21 +111,22 @@ function asGuest(backend: PageBackend, { watch = false }: AttachFlags) {
   return { ...backend, quitMode: 'detach', isWatcher: watch } as const;
 }
 
-/** Serves the web UI until the process is signalled, or `ended` reports that the cluster has gone. */
+/** Serves the web UI until the process is signalled, or `gone` resolves: with true if the cluster has ended. */
 async function servePage(
   backend: PageBackend,
   flags: AttachFlags,
   globals: GlobalOptions,
-  ended: Promise<void>,
+  gone: Promise<boolean>,
 ): Promise<void> {
   const page = await startPage(flags, backend);
   const shutdown = new ProcessShutdown();
+  let hasClusterEnded = false;
   try {
     for (const line of await announcePage(page, flags)) showPageLine(line, globals);
-    await Promise.race([shutdown.untilRequested(), ended]);
+    hasClusterEnded = await Promise.race([shutdown.untilRequested().then(() => false), gone]);
   } finally {
     shutdown.dispose();
-    await page?.close();
+    await page?.close({ hasClusterEnded });
   }
 }
 

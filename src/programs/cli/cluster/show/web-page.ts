@@ -5,7 +5,7 @@ import type { ClusterHandle } from '../../../../core/control/index.ts';
 import type { PageBackend, WebServer } from '../../../../screens/web/index.ts';
 import { print, printError } from '../../shell/output.ts';
 import { readPort } from '../option-values.ts';
-import { type LineAccess, sendCommandToNode } from '../verbs/send-command-to-node.ts';
+import { connectorOf, type LineAccess, sendCommandToNode } from '../verbs/send-command-to-node.ts';
 import type { GlobalOptions } from '../verbs/verb.ts';
 import { openOption, pageLine } from './open-page.ts';
 
@@ -54,7 +54,8 @@ function readWebHost(text: string): string {
 }
 
 export function withClient(cluster: ClusterHandle, access: LineAccess): PageBackend {
-  return { cluster, sendCommand: (line) => sendCommandToNode(cluster, line, access) };
+  const connect = connectorOf(cluster, access);
+  return { cluster, connect, sendCommand: (line) => sendCommandToNode(cluster, line, connect) };
 }
 
 /**

@@ -82,8 +82,7 @@ export async function hostCluster<Cluster extends HostedCluster & Closable>(
     await Promise.race([shutdown.untilRequested(), announced]);
     await shutdown.untilRequested();
   } finally {
-    await page?.close();
-    await shutdown.stop();
+    await shutdown.stop().finally(() => page?.close({ hasClusterEnded: true }));
     await control.release(cluster !== null && !cluster.isTemporary);
     shutdown.dispose();
   }

@@ -66,8 +66,8 @@ export function NodePanel(props: NodePanelProps): ReactNode {
           )}
         </div>
       )}
-      {mayAct && isSupported(view, 'getAndSet') && (
-        <CommandLine node={node.id} {...{ cluster, actOn }} onSend={onSend} />
+      {mayAct && cluster.connect && isSupported(view, 'getAndSet') && (
+        <CommandLine node={node.id} connect={cluster.connect} {...{ cluster, actOn, onSend }} />
       )}
     </section>
   );

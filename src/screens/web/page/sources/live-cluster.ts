@@ -1,6 +1,6 @@
 /** The browser's client for a live cluster, over a WebSocket to the server that served this page. */
 
-import { fromErrorData, LetoError, Listeners } from '../../../../core/base/index.ts';
+import { badOption, fromErrorData, LetoError, Listeners } from '../../../../core/base/index.ts';
 import {
   type AnswerTo,
   type ClusterView,
@@ -16,12 +16,17 @@ import type { ControllerRequest } from '../../../lesson/index.ts';
 import { type LineReply, timeOfDay } from '../../../picture/index.ts';
 import {
   badTokenCode,
+  type ConnectionOrder,
+  endedCode,
   type Greeting,
+  messageBytesMax,
   otherVersionCode,
+  type PageRequest,
   pageProtocolVersion,
   type RequestBody,
   type ServerMessage,
 } from '../../protocol.ts';
+import { RelayedConnections } from './relayed-connections.ts';
 import {
   blankState,
   type ShownCluster,
@@ -53,6 +58,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
   readonly #listeners = new Listeners();
   readonly #watchers = new Listeners<[telemetry: Telemetry]>();
   readonly #pending = new Map<number, Pending>();
+  readonly #connections = new RelayedConnections((order) => this.#send(order));
   #socket: WebSocket | null = null;
   #requests = 0;
   #frame: number | null = null;
@@ -69,7 +75,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
 
   constructor(token: string) {
     this.#token = token;
-    this.#connect();
+    this.#openSocket();
   }
 
   readonly state = () => this.#state;
@@ -77,6 +83,8 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
   readonly subscribe = this.#listeners.subscribe;
 
   readonly nowMs = () => (this.#lostAt?.nowMs ?? performance.now()) + this.#aheadMs;
+
+  readonly connect = this.#connections.connect;
 
   readonly timeText = timeOfDay;
   readonly dateMs = () => (this.#lostAt?.dateMs ?? Date.now()) + this.#dateAheadMs;
@@ -108,7 +116,7 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     this.#request({ type: 'lesson', action: request }).catch(() => {});
   }
 
-  #connect(): void {
+  #openSocket(): void {
     const socket = new WebSocket(`${location.origin.replace(/^http/, 'ws')}/`);
     this.#socket = socket;
     const greeting: Greeting = { type: 'hello', version: pageProtocolVersion, token: this.#token };
@@ -119,12 +127,13 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
 
   #handleClose(code: number): void {
     const refusal = refusals[code];
-    const silence = this.#hasEnded() ? endedText : silentText;
+    const silence = code === endedCode || this.#hasEnded() ? endedText : silentText;
     this.#lose(refusal ? `${refusal} Open the one that leto-cluster printed last.` : silence);
     const error = new LetoError('LETO_CLUSTER_GONE', 'the connection to the cluster was closed');
     for (const { reject } of this.#pending.values()) reject(error);
     this.#pending.clear();
-    if (!refusal) setTimeout(() => this.#connect(), reconnectMs);
+    this.#connections.loseAll('this page lost its server');
+    if (!refusal && code !== endedCode) setTimeout(() => this.#openSocket(), reconnectMs);
   }
 
   #hasEnded(): boolean {
@@ -165,6 +174,10 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
         this.#showSoon(message.changes.reduce(foldTelemetry, this.#state.view), message.nowMs);
         for (const change of message.changes) this.#watchers.emit(change);
         this.#noticeEnd();
+        return;
+      case 'arrivals':
+      case 'lost':
+        this.#connections.take(message);
         return;
       case 'answer':
         this.#take(message.number)?.resolve(message.answer);
@@ -237,13 +250,19 @@ export class LiveCluster implements ShownCluster, TeachingCluster {
     this.#requests += 1;
     const number = this.#requests;
     return new Promise((resolve, reject) => {
-      if (this.#socket?.readyState !== WebSocket.OPEN) {
-        reject(new LetoError('LETO_CLUSTER_GONE', 'the cluster does not answer'));
-        return;
-      }
+      this.#send({ ...request, number });
       this.#pending.set(number, { resolve: resolve as Pending['resolve'], reject });
-      this.#socket.send(JSON.stringify({ ...request, number }));
     });
+  }
+
+  /** @throws {LetoError} if there is no connection, or the message is so long that the server would close it */
+  #send(message: PageRequest | ConnectionOrder): void {
+    if (this.#socket?.readyState !== WebSocket.OPEN)
+      throw new LetoError('LETO_CLUSTER_GONE', 'the cluster does not answer');
+    const text = JSON.stringify(message);
+    if (new TextEncoder().encode(text).length > messageBytesMax)
+      throw badOption(`not sent: the page sends at most ${messageBytesMax / 1024} KiB at once`);
+    this.#socket.send(text);
   }
 
   #change(change: Partial<ShownState>): void {

@@ -1,6 +1,6 @@
 /** The interface through which the page shows and controls a live, recorded or simulated cluster. */
 
-import type { ClusterHandle, ClusterView } from '../../../../core/control/index.ts';
+import type { ClusterHandle, ClusterView, Connect } from '../../../../core/control/index.ts';
 import type { ControllerRequest, ControllerState } from '../../../lesson/index.ts';
 import type { LineReply } from '../../../picture/index.ts';
 
@@ -55,6 +55,8 @@ export interface ShownCluster extends Pick<ClusterHandle, 'nowMs' | 'dispatch' |
   readonly dateMs: () => number;
   /** Runs a simulation until just before its next notable event, then stops time and says what will happen. */
   readonly predict?: () => void;
-  /** Sends Redis commands as they were typed: to `node`, unless the line names another. */
+  /** Opens the connections of the command line. Absent if the cluster takes no commands. */
+  readonly connect?: Connect;
+  /** Sends a line of Redis commands on a connection of its own: to `node`, unless the line names another. */
   send(node: string, line: string): Promise<LineReply>;
 }
