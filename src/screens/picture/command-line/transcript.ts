@@ -1,6 +1,6 @@
 /** What a command line shows: the lines that were typed, their replies, and what happened in between. */
 
-import { Listeners } from '../../../core/base/index.ts';
+import { Listeners, shortened } from '../../../core/base/index.ts';
 
 export interface Exchange {
   readonly number: number;
@@ -13,6 +13,8 @@ export interface Exchange {
 }
 
 const exchangesKeptMax = 100;
+/** The middle of a longer command, or line of a reply, is left out. */
+const lengthsMax = { command: 300, replyLine: 100_000 };
 
 export class Transcript {
   readonly #listeners = new Listeners();
@@ -27,10 +29,12 @@ export class Transcript {
   add(start: Partial<Exchange>): (change: Partial<Exchange>) => void {
     const number = ++this.#count;
     const added = { command: '', reply: [], isFailure: false, isWaiting: false, ...start, number };
-    this.#show([...this.#exchanges, added].slice(-exchangesKeptMax));
+    this.#show([...this.#exchanges, bounded(added)].slice(-exchangesKeptMax));
     return (change) =>
       this.#show(
-        this.#exchanges.map((one) => (one.number === number ? { ...one, ...change } : one)),
+        this.#exchanges.map((one) =>
+          one.number === number ? bounded({ ...one, ...change }) : one,
+        ),
       );
   }
 
@@ -42,4 +46,12 @@ export class Transcript {
     this.#exchanges = exchanges;
     this.#listeners.emit();
   }
+}
+
+function bounded(exchange: Exchange): Exchange {
+  return {
+    ...exchange,
+    command: shortened(exchange.command, lengthsMax.command),
+    reply: exchange.reply.map((line) => shortened(line, lengthsMax.replyLine)),
+  };
 }
