@@ -45,8 +45,20 @@ ${topicSections()}
 | A line of text | \`Enter\` submits it, \`Ctrl-U\` clears it and \`Esc\` cancels. After \`:\`, \`Tab\` completes and \`↑\` \`↓\` recall earlier commands. |
 
 After \`:\`, type a subcommand such as \`kill n1\`, or a Redis command for the selected node. \`n2> set a 1\` sends the command to n2
-instead, and \`5 x leader> incr a\` sends a command five times. Separate commands with \`;\` to send them on one connection.
+instead, and \`5 x leader> incr a\` sends a command five times. Separate commands with \`;\` to send them together.
 The page accepts the same lines.
+
+Each terminal and each tab is a Redis session, with one connection to each node. Replies look as in \`redis-cli\`, and are
+headed \`n1[2](TX)>\` in database 2 during a transaction. Buttons and background writes have their own connections.
+
+| After | What happens |
+| --- | --- |
+| SELECT, AUTH, HELLO | They hold at every node, and a new connection gets them again. A reload of the page ends the login. |
+| RAFT READS, RAFT FOLLOWER | They hold at that node, until the next step of a lesson. |
+| MULTI, WATCH | A line goes to another node only if it names that node. If the connection is lost, lines are refused until DISCARD. |
+| BLPOP, SUBSCRIBE, an unanswered write | Later lines for that node follow on the same connection. To close it, press \`Esc\` in the terminal, or *Cancel* or \`Ctrl-C\` on the page. |
+
+The simulated cluster refuses transactions, subscriptions and other databases than 0.
 
 Pasted text does not count as keys: paste into a prompt, or paste a line that begins with \`:\`. Some terminals do not mark
 pasted text. In those, the UI guesses that characters which arrive together were pasted, so that a paste does not kill a node.

@@ -214,13 +214,25 @@ export { presetSpeeds, speedText } from './values/speeds.ts';
 export { refusalOf, type ValueKind } from './values/value-kind.ts';
 export { completeWith, verbCompletions } from './verbs/complete-verb.ts';
 export { isOption, oneOf, type VerbField } from './verbs/fields.ts';
+export type {
+  Arrival,
+  Connect,
+  ConnectionListener,
+  LineConnection,
+} from './verbs/line-connection.ts';
 export {
   parseVerbLine,
   parseVerbWords,
   repeatableLine,
   unknownVerbError,
 } from './verbs/read-verb.ts';
-export { checkAmounts, expandWord, readSendLine, writeSendLine } from './verbs/send-line.ts';
+export {
+  checkAmounts,
+  expandWord,
+  readSendLine,
+  sendLimits,
+  writeSendLine,
+} from './verbs/send-line.ts';
 export {
   type ClientLine,
   clientLineText,

@@ -1,6 +1,8 @@
 /** Code shared by the terminal UI, the web page and the HTML report: labels, layouts and background writes. */
 
 export { BackgroundWriter } from './background-writer.ts';
+export { CommandSession } from './command-line/command-session.ts';
+export type { Exchange } from './command-line/transcript.ts';
 export { diskChoices } from './disk-choices.ts';
 export { commandsIn, EntryCommands } from './entry-commands.ts';
 export { delayText, type Episode, type EpisodeLine, episodesOf } from './episodes.ts';

@@ -9,7 +9,7 @@ import {
   type NodeId,
   type NodeView,
 } from '../../core/control/index.ts';
-import { type LeaderTimeline, noWrites, type WriteTally } from '../picture/index.ts';
+import { type Exchange, type LeaderTimeline, noWrites, type WriteTally } from '../picture/index.ts';
 
 /** All the data that the panels need to render one frame. */
 export interface Scene {
@@ -103,7 +103,7 @@ export interface UiState {
   /** The state of the panel that shows what happened to the selected log entry. Null while it is closed. */
   readonly entryHistory: EntryHistoryState | null;
   /** The most recent Redis commands that the user sent, with their replies, oldest first. */
-  readonly transcript: readonly ClientExchange[];
+  readonly transcript: readonly Exchange[];
   /** The latest lines that were entered after `:`, oldest first. */
   readonly history: readonly string[];
   /** The selected node's keys and log output, for the inspector panel. Null until the node has answered. */
@@ -157,15 +157,6 @@ export interface TextPrompt {
   readonly historyOffset: number;
 }
 
-export interface ClientExchange {
-  /** The command that the user typed, prefixed with the node that it was sent to, as in `n2> set a 1`. */
-  readonly command: string;
-  /** The lines of the reply, as redis-cli shows them. Empty until it arrives. */
-  readonly reply: readonly string[];
-  readonly isFailure: boolean;
-}
-
-export const exchangesKeptMax = 100;
 export const historyLinesMax = 100;
 
 /** The data that the inspector panel fetches from a node, in addition to the cluster view. */

@@ -9,6 +9,7 @@ import {
   type ClientLine,
   type ClusterHandle,
   type ClusterView,
+  type Connect,
   commandLineOf,
   type Intent,
   type Question,
@@ -16,10 +17,10 @@ import {
 } from '../../../../core/control/index.ts';
 import { ControlServer, type LocalCluster } from '../../../../engines/cluster/index.ts';
 import type { LessonSettings, StudentAction } from '../../../../screens/lesson/index.ts';
-import { type LineReply, lastReplyText, lineReplyOf } from '../../../../screens/picture/index.ts';
 import type { ProcessShutdown } from '../../shell/process-shutdown.ts';
 import { startLocalCluster } from '../start-local-cluster.ts';
-import { repliesToLine } from '../verbs/send-command-to-node.ts';
+import { connectorOf } from '../verbs/send-command-to-node.ts';
+import { reportedConnection } from './reported-connection.ts';
 
 /** The port of n1, the same as for `leto-cluster up`, so that students get predictable ports. */
 const fixedPort = 5379;
@@ -140,18 +141,15 @@ export class LessonHost implements ClusterHandle {
     };
   }
 
-  /** Sends a command that the student typed. It is recorded as an action when sent, and again with its reply. */
-  async sendCommand(line: ClientLine): Promise<LineReply> {
+  /** Connects for the student, whose lines are recorded as actions. */
+  readonly connect: Connect = (node, listener) => {
     const { cluster } = this;
-    const add = (reply: string | null) => {
+    const connect = connectorOf(cluster, {}).bind(null, node);
+    return reportedConnection(connect, listener, (action) => {
       // Ignore late replies from a replaced cluster: they do not belong to the restarted step.
-      if (cluster === this.#cluster) this.#addStudentAction({ command: line.text, reply });
-    };
-    add(null);
-    const replies = await repliesToLine(cluster, line, {});
-    add(lastReplyText(replies));
-    return lineReplyOf(replies);
-  }
+      if (cluster === this.#cluster) this.#addStudentAction(action);
+    });
+  };
 
   /** Closes the cluster, even if it is still starting. */
   async end(): Promise<void> {

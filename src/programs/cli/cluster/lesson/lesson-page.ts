@@ -9,6 +9,7 @@ import {
 } from '../../../../screens/lesson/index.ts';
 import type { ProcessShutdown } from '../../shell/process-shutdown.ts';
 import { announcePage, showPageLine, startPage, type WebFlags } from '../show/web-page.ts';
+import { sendCommandToNode } from '../verbs/send-command-to-node.ts';
 import { toLessonCluster } from './lesson-cluster.ts';
 import { readLessons } from './lesson-files.ts';
 import type { LessonHost } from './lesson-host.ts';
@@ -40,7 +41,8 @@ export async function teachOnPage(teaching: PageTeaching): Promise<LessonOutcome
   const controller = new LessonController({ lessons, cluster, pace, onEvent });
   const page = await startPage(flags, {
     cluster: host,
-    sendCommand: (line) => host.sendCommand(line),
+    connect: host.connect,
+    sendCommand: (line) => sendCommandToNode(host, line, host.connect),
     lessons: controller,
   });
   try {
@@ -55,7 +57,7 @@ export async function teachOnPage(teaching: PageTeaching): Promise<LessonOutcome
     }
     return (await controller.close()) ?? (await first);
   } finally {
-    await page?.close();
+    await page?.close({ hasClusterEnded: true });
   }
 }
 

@@ -31,7 +31,7 @@ import {
   type TeachingCluster,
 } from './shown-cluster.ts';
 import { SlicedReplay } from './sliced-replay.ts';
-import { requestAll } from './world-client.ts';
+import { requestAll, worldConnector } from './world-client.ts';
 
 /** The simulation advances every `frameMs`, by at most `stepMsMax`, so it does not jump after a tab was hidden. */
 const frameMs = 40;
@@ -204,11 +204,13 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     return this.#shown.ask(question);
   }
 
+  readonly connect = worldConnector((...line) => this.send(...line));
+
   /** Resolves once the simulation has advanced far enough to produce the reply. */
-  async send(node: string, line: string): Promise<LineReply> {
+  async send(node: string, line: string, request = requestAll): Promise<LineReply> {
     const world = this.#shown;
     const { node: to, text, commands } = readClientLine(line, node, world.view);
-    const arrived = requestAll(world, to, commands);
+    const arrived = request(world, to, commands);
     this.goOn();
     this.#addStudentAction(text, null);
     for (;;) {
