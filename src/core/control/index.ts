@@ -76,6 +76,12 @@ export {
   keyTopicTitles,
   lessonActionOf,
 } from './keys/key-table.ts';
+export {
+  cutOffLeader,
+  minorityWriteObstacle,
+  partitionObstacle,
+  sampleWrite,
+} from './keys/minority.ts';
 export { AlignmentTrigger, canReachPeers } from './planner/alignment-trigger.ts';
 export {
   diskEvent,

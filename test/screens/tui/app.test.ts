@@ -55,6 +55,18 @@ test('pressing k (previous node) stops at the first node instead of wrapping aro
   shown.close();
 });
 
+test('pressing m cuts the leader off, and writes to it only once the partition stands', async () => {
+  const shown = await show(healthy(), usual);
+  const { promise, resolve } = Promise.withResolvers<void>();
+  shown.cluster.answer = () => promise;
+  await after(shown, 'm', 'running: leto-cluster partition n1');
+  assert.deepEqual(shown.cluster.commands, []);
+  resolve();
+  await shown.sees('n1> SET x 10');
+  assert.deepEqual(shown.cluster.commands, [['n1', ['SET', 'x', '10']]]);
+  shown.close();
+});
+
 test('pressing x kills the selected node and shows the equivalent shell command', async () => {
   const shown = await show(healthy(), usual);
   await after(shown, 'jx', 'last action: leto-cluster kill n2');

@@ -23,16 +23,16 @@ const isolated = {
 test('a button for the whole cluster is usable only while it would do something', () => {
   const cases: [ClusterView, string][] = [
     [healthy(1), 'Kill leader,Add node'],
-    [healthy(2), 'Kill leader,Partition,Add node'],
-    [healthy(8), 'Kill leader,Partition,Split vote,Add node'],
-    [healthy(9), 'Kill leader,Partition,Split vote'],
+    [healthy(2), 'Kill leader,Partition,Minority write,Add node'],
+    [healthy(8), 'Kill leader,Partition,Minority write,Split vote,Add node'],
+    [healthy(9), 'Kill leader,Partition,Minority write,Split vote'],
     [deadLeader(), 'Partition,Split vote,Restart all,Undo'],
-    [paused, 'Kill leader,Partition,Add node,Undo'],
-    [learning, 'Kill leader,Partition,Add node'],
+    [paused, 'Kill leader,Partition,Minority write,Add node,Undo'],
+    [learning, 'Kill leader,Partition,Minority write,Add node'],
     [isolated, 'Kill leader,Heal,Split vote,Add node,Undo'],
     [
       { ...healthy(), faults: { ...noArmedFaults, alignArmed: true } },
-      'Kill leader,Partition,Add node,Undo',
+      'Kill leader,Partition,Minority write,Add node,Undo',
     ],
     [
       {

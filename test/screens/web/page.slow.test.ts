@@ -11,7 +11,7 @@ import type { NodeStatus, Status } from '../../../src/core/control/index.ts';
 import { LocalCluster } from '../../../src/engines/cluster/index.ts';
 import { withClient } from '../../../src/programs/cli/cluster/show/web-page.ts';
 import { WebServer } from '../../../src/screens/web/index.ts';
-import { endWithTest, fileScope } from '../../helpers/resources.ts';
+import { type CleanupScope, endWithTest, fileScope } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
 import { missing } from '../../helpers/tools.ts';
 import { newPage, openBrowser } from './browser.ts';
@@ -29,16 +29,16 @@ interface OpenPage {
   readonly consoleMessages: string[];
 }
 
-const scope = fileScope();
+const fileWide = fileScope();
 let shown: Promise<OpenPage> | null = null;
 
-/** One cluster and one page serve all tests of this file. */
+/** One cluster and one page serve most tests of this file. */
 function show(): Promise<OpenPage> {
-  shown ??= open();
+  shown ??= open(fileWide);
   return shown;
 }
 
-async function open(): Promise<OpenPage> {
+async function open(scope: CleanupScope): Promise<OpenPage> {
   const cluster = await endWithTest(scope, LocalCluster.start({ ...steadyTiming, port: 0 }));
   const source = withClient(cluster, {});
   const started = WebServer.start({ backend: source, host: '127.0.0.1', port: 0 });
@@ -418,3 +418,18 @@ test(
     assert.equal(await page.locator('.track .is-fault').count(), 0);
   },
 );
+
+test('two clicks write to a minority and to the majority', options, async (t) => {
+  const { cluster, page } = await open(t);
+  await cluster.waitForReady(clusterTimeoutMs);
+  const { leader } = cluster.status();
+  await page.getByText(`${leader} leads`).first().waitFor();
+  await press(page, 'Minority write');
+  const client = page.getByRole('region', { name: 'Client' });
+  await client.getByText('UNCERTAIN').waitFor();
+  await page.getByText('accepts writes').waitFor();
+  await press(page, 'Write once');
+  await client.getByText('OK', { exact: true }).waitFor();
+  await client.getByText('UNCERTAIN').waitFor();
+  assert.notEqual(cluster.status().leader, leader);
+});

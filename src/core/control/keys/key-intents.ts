@@ -3,8 +3,10 @@
 import type { Intent } from '../intents/intents.ts';
 import { fasterThan, slowerThan, speedText } from '../values/speeds.ts';
 import { isIsolated } from '../view/cut-links.ts';
+import { inEngineWords } from '../view/support.ts';
 import { type ClusterView, leaderOf, type NodeView } from '../view/view.ts';
 import { type KeyAction, keyOf, keyRefusal } from './key-table.ts';
+import { cutOffLeader, minorityWriteObstacle } from './minority.ts';
 
 /** The state of the UI at the moment a key is pressed. */
 export interface KeyContext {
@@ -16,8 +18,14 @@ export interface KeyContext {
 }
 
 export type KeyOutcome =
-  /** An action on the cluster. `selects` is the node to select, so that the next key press targets it too. */
-  | { readonly type: 'act'; readonly intent: Intent; readonly selects?: NodeView['id'] }
+  | {
+      readonly type: 'act';
+      readonly intent: Intent;
+      /** The node to select, so that the next key press targets it too. */
+      readonly selects?: NodeView['id'];
+      /** The node that gets one write as soon as the action is done. */
+      readonly writesTo?: NodeView['id'];
+    }
   | { readonly type: 'refuse'; readonly why: string };
 
 type Outcome = (context: KeyContext) => KeyOutcome | null;
@@ -36,6 +44,7 @@ const outcomes = {
   add: () => act({ type: 'add', learner: false }),
   addLearner: () => act({ type: 'add', learner: true }),
   isolate: onNode(isolate),
+  minorityWrite,
   heal: () => act({ type: 'heal' }),
   undo: () => act({ type: 'undo' }),
   slower: ({ view }) => setSpeed(view, slowerThan(view.speed)),
@@ -95,6 +104,13 @@ function restart(selected: NodeView, view: ClusterView): KeyOutcome {
 function isolate({ id }: NodeView, view: ClusterView): KeyOutcome {
   if (!isIsolated(view, id)) return act({ type: 'isolate', target: id }, id);
   return refuse(`${id} is already isolated; ${keyOf('heal', 'cluster')} heals all links`);
+}
+
+/** A leader without a majority steps down within an election timeout, which is too soon for a second key press. */
+function minorityWrite({ view }: KeyContext): KeyOutcome | null {
+  const [leader, why] = [leaderOf(view), minorityWriteObstacle(view)];
+  if (why !== null) return refuse(inEngineWords(view, why));
+  return leader && { type: 'act', intent: cutOffLeader(view), writesTo: leader.id };
 }
 
 function setSpeed({ speed }: ClusterView, factor: number): KeyOutcome {

@@ -77,6 +77,7 @@ const keyTable = {
     { keys: ['T'], action: 'align', needs: 'align', topic: 'time', help: 'align election timers', detail: 'make all election timers expire together, to split the vote' },
     { keys: ['R'], action: 'record', needs: 'record', topic: 'screen', help: 'start or stop recording' },
     { keys: ['w'], action: 'backgroundWrites', needs: 'backgroundWrites', topic: 'clients', help: 'background writes on/off', detail: 'start or stop background writes to the leader' },
+    { keys: ['m'], action: 'minorityWrite', needs: 'backgroundWrites', topic: 'clients', help: 'write to a minority', detail: 'cut the leader off from the majority, and send it a write at once' },
     { keys: [':'], action: 'command', topic: 'clients', help: 'subcommand, Redis command', detail: 'type a Redis command, or a subcommand such as kill leader' },
     { keys: ['>'], action: 'nodeCommand', needs: 'getAndSet', topic: 'clients', help: 'any command to the node', detail: 'type a command for the selected node' },
     { keys: ['Enter'], action: 'explain', needs: 'why', topic: 'log', only: 'terminal', help: 'explain the chosen entry', detail: 'show the history of the chosen entry, or of the last one that was dropped' },

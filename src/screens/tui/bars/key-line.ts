@@ -9,6 +9,7 @@ import {
   keyOf,
   keyRefusal,
   leaderOf,
+  minorityWriteObstacle,
 } from '../../../core/control/index.ts';
 import { cut, dropsOf, widthOf } from '../../picture/index.ts';
 import { hasHeldCursor } from '../input/decide-held.ts';
@@ -116,6 +117,7 @@ function clusterHints(scene: Scene): string[] {
     ['command', 'command'],
     ['pauseOrResume', state === 'paused' ? 'resume' : 'pause', state !== 'dead'],
     ['partition', 'partition', view.nodes.length > 1],
+    ['minorityWrite', 'minority write', minorityWriteObstacle(view) === null],
     ['stopTime', 'stop time'],
     ['transfer', 'transfer'],
     ['snapshot', 'snapshot'],

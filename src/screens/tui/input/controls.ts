@@ -13,6 +13,7 @@ import {
   type Intent,
   isAboutSituation,
   readClientLine,
+  sampleWrite,
   shownCommand,
   situationOf,
   verbLineOf,
@@ -58,6 +59,7 @@ export class Controls implements ExternalStore<UiState> {
   readonly #fastForward: FastForward;
   #ui: UiState;
   #isMarkShown = true;
+  #writeCount = 0;
   readonly #session: CommandSession | undefined;
   /** The last action on the cluster at the time when the status note was written. */
   #actOfNote: Act | null;
@@ -216,25 +218,36 @@ export class Controls implements ExternalStore<UiState> {
       return;
     }
     if ('ui' in decision) this.#show(decision.ui);
-    if (decision.type === 'dispatch') void this.#dispatch(decision.intent);
+    if (decision.type === 'dispatch') void this.#dispatch(decision.intent, decision.writesTo);
     else if (decision.type === 'sendCommand') void this.#session?.run(decision.line);
     else if (decision.type !== 'update') this.#terminal[decision.type]();
     this.#backgroundWriter.setRunning(this.#ui.isWriting);
     this.#historyReader.watch(this.#ui.entryHistory && this.#ui.entry);
   }
 
-  async #dispatch(intent: Intent): Promise<void> {
+  async #dispatch(intent: Intent, writesTo?: string): Promise<void> {
     const command = shownCommand(this.#view(), verbLineOf(intent));
     const note = { text: `running: ${command}`, isFailure: false };
     this.#setNote(note);
     try {
       await this.#options.cluster.dispatch(intent);
       if (this.#ui.note === note) this.#setNote(null);
+      if (writesTo) await this.#writeOnce(writesTo);
     } catch (error) {
       const data = toErrorData(error);
       const failure = { text: `failed: ${command}: ${data.message}`, isFailure: true };
       this.#setNote(failure, isAboutSituation(data));
     }
+  }
+
+  /** Uses a connection of its own, so that the write joins no transaction of the command line. */
+  async #writeOnce(node: string): Promise<void> {
+    const line = readClientLine(sampleWrite(++this.#writeCount), node, this.#view());
+    const show = this.#session?.transcript.add({ command: line.text, isWaiting: true });
+    const { lines: reply, isFailure } = await this.#options
+      .sendCommand(line)
+      .catch((error) => ({ lines: [toErrorData(error).message], isFailure: true }));
+    show?.({ reply, isFailure, isWaiting: false });
   }
 
   #showTranscript(): void {

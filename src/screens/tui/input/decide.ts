@@ -16,7 +16,7 @@ import {
   unsupportedText,
 } from '../../../core/control/index.ts';
 import { diskChoices } from '../../picture/index.ts';
-import { closePanel, focusOn, focusOnNext, openPanel } from '../layout/focus.ts';
+import { closePanel, focusOn, focusOnNext, openPanel, showBelow } from '../layout/focus.ts';
 import { openEntryHistory, scrollBy } from '../layout/scroll.ts';
 import { hasNodeRows, hasPanel, panelNames, selectedNode, type UiState } from '../scene.ts';
 import { decideHeld } from './decide-held.ts';
@@ -53,7 +53,8 @@ function decideDirect(action: DirectAction, ui: UiState, view: ClusterView): UiD
   const outcome = keyOutcomeOf(action, { view, node, speedBefore });
   if (!outcome) return updateUi(ui, {});
   if (outcome.type === 'refuse') return refuse(ui, outcome.why);
-  const { intent, selects: selected = ui.selected } = outcome;
+  const { intent, writesTo, selects: selected = ui.selected } = outcome;
+  if (writesTo) return { type: 'dispatch', intent, writesTo, ui: showBelow(ui, 'client') };
   // The reply to an earlier command must give way to the held events.
   const next = action === 'stopTime' || action === 'step' ? openPanel(ui, 'events') : ui;
   return dispatchIntent({ ...next, selected, speedBefore }, intent);

@@ -6,7 +6,12 @@ import { keysWritten, type UiState } from '../scene.ts';
 /** What to do in response to user input. Variants with `ui` also replace the UI state. */
 export type UiDecision =
   | { readonly type: 'update'; readonly ui: UiState }
-  | { readonly type: 'dispatch'; readonly intent: Intent; readonly ui: UiState }
+  | {
+      readonly type: 'dispatch';
+      readonly intent: Intent;
+      readonly writesTo?: string;
+      readonly ui: UiState;
+    }
   | { readonly type: 'sendCommand'; readonly line: ClientLine; readonly ui: UiState }
   | { readonly type: 'fastForward'; readonly ui: UiState }
   | { readonly type: 'redraw' | 'suspend' | 'quit' };

@@ -2,14 +2,16 @@
 
 import {
   type ClusterView,
+  cutOffLeader,
   type DirectAction,
   type Intent,
   isIsolated,
-  isSupported,
   keyRefusal,
   leaderOf,
+  minorityWriteObstacle,
   type NodeView,
   nodesMax,
+  partitionObstacle,
 } from '../../../../core/control/index.ts';
 
 export interface ClusterButton {
@@ -30,6 +32,7 @@ export function quickButtons(view: ClusterView): ClusterButton[] {
     view.links.length > 0
       ? { label: 'Heal', action: 'heal', obstacle: null }
       : partitionButton(view),
+    { label: 'Minority write', action: 'minorityWrite', obstacle: minorityWriteObstacle(view) },
   ]);
 }
 
@@ -51,23 +54,9 @@ function supported(view: ClusterView, buttons: readonly ClusterButton[]): Cluste
   return buttons.filter(({ action }) => keyRefusal(action, view) === null);
 }
 
-/** Cuts the leader off with the largest minority. Its members are neighbours in the ring, so the wall is straight. */
 function partitionButton(view: ClusterView): ClusterButton {
-  const ids = view.nodes.map(({ id }) => id);
-  const first = Math.max(
-    0,
-    view.nodes.findIndex(({ id }) => id === leaderOf(view)?.id),
-  );
-  const minority = [...ids, ...ids].slice(
-    first,
-    first + Math.max(1, Math.ceil(ids.length / 2) - 1),
-  );
-  const intent: Intent = isSupported(view, 'partition')
-    ? { type: 'partition', groups: [minority] }
-    : { type: 'isolate', target: minority[0] ?? 'leader' };
-  const own = { intent, tip: 'cut the leader off from the majority' };
-  const obstacle = ids.length < 2 ? 'a partition needs two nodes' : null;
-  return { label: 'Partition', action: 'isolate', own, obstacle };
+  const own = { intent: cutOffLeader(view), tip: 'cut the leader off from the majority' };
+  return { label: 'Partition', action: 'isolate', own, obstacle: partitionObstacle(view) };
 }
 
 function splitObstacle(view: ClusterView): string | null {

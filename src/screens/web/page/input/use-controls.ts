@@ -13,6 +13,7 @@ import {
   leaderOf,
   type NodeView,
   parseVerbLine,
+  sampleWrite,
   shownCommand,
   situationOf,
   unsupportedText,
@@ -66,7 +67,7 @@ export function useControls(controlled: Controlled) {
     const decision = aimedAtShown(wanted, view, cluster.state().view ?? view);
     if (decision?.type === 'act') {
       setChosen(decision.selects ?? chosen);
-      act(decision.intent);
+      act(decision.intent, decision.writesTo);
     } else if (decision?.type === 'refuse') refuse(decision.why);
     else if (decision?.type === 'select') select(decision.node);
     else if (decision?.type === 'help') setHelpOpen(!isHelpOpen);
@@ -148,7 +149,7 @@ function useActions({ cluster, view, catchUp }: Controlled) {
       isAboutSituation(data) ? 'cluster' : undefined,
     );
   };
-  const act = (intent: Intent) => {
+  const act = (intent: Intent, writesTo?: string) => {
     if (!isSupported(view, intent.type)) return refuse(unsupportedText(intent.type, view));
     // Whoever slows time wants a better look at what is moving.
     if (intent.type !== 'speed') catchUp();
@@ -158,7 +159,7 @@ function useActions({ cluster, view, catchUp }: Controlled) {
       text: isSupported(view, 'shell') ? `In a shell: ${command}` : command,
       isFailure: false,
     });
-    cluster.dispatch(intent).catch(fail);
+    cluster.dispatch(intent).then(() => writesTo && writeTo(writesTo), fail);
   };
   /** Parses and runs a command such as `kill leader`. */
   const actOn = (line: string) => {
@@ -169,15 +170,17 @@ function useActions({ cluster, view, catchUp }: Controlled) {
     }
   };
   const writeCount = useRef(0);
+  const writeTo = (node: string) => {
+    const line = sampleWrite(++writeCount.current);
+    setNote({ text: `Sent ${line} to ${node}.`, isFailure: false });
+    cluster.send(node, line).catch(fail);
+  };
   const writeOnce = () => {
     const leader = leaderOf(view);
     if (!leader)
       return refuse(inEngineWords(view, 'nothing was written, because there was no leader'));
-    // In a cell, a value such as 1 would be taken for the entry's term.
-    const line = `SET x ${10 * ++writeCount.current}`;
     catchUp();
-    setNote({ text: `Sent ${line} to ${leader.id}.`, isFailure: false });
-    cluster.send(leader.id, line).catch(fail);
+    writeTo(leader.id);
   };
   return { act, actOn, refuse, writeOnce, note };
 }
