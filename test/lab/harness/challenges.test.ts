@@ -41,23 +41,74 @@ function movesAfter(challenge: Challenge, steps: readonly LabStep[]): LabStep[] 
   return last ? movesAt(last.after) : [];
 }
 
+/** Each challenge's last hint, piece by piece, with the buttons that a player presses for the piece. */
+const lastHints: Readonly<Record<string, readonly (readonly [words: string, steps: string])[]>> = {
+  'vote-restriction': [
+    ['Write at n1, and deliver it to n2.', 's1_x_1-d12A'],
+    ['Then let n3 time out, and deliver its RequestVote.', 't3-d32V'],
+  ],
+  'persistent-vote': [
+    ['Let n1 and n3 time out.', 't1-t3'],
+    ['n2 votes for n1, restarts, and votes for n3.', 'd12V-r2-d32V'],
+    ['Then write at n1, and deliver the write to n2.', 's1_x_1-d12A'],
+  ],
+  'conflict-truncation': [
+    ['Send a heartbeat, and then a write.', 'h1-s1_x_1'],
+    ['Deliver the write to n2 first, and the heartbeat second.', 'd12A-d12A'],
+    ['Now only n1 has the entry, so let n3 time out,', 't3'],
+    ['and deliver its RequestVote to n2.', 'd32V'],
+  ],
+  'consistency-check': [
+    ['Write at n1, and deliver nothing.', 's1_x_1'],
+    ['Let n2 time out, and get the vote of n3.', 't2-d23V'],
+    ['Write at n2, and deliver that to n3,', 's2_x_2-d23A'],
+    ['followed by a heartbeat, which announces the commit.', 'h2-d23A'],
+    ['Let n3 time out, and get the vote of n2.', 't3-d32V'],
+    ['Then deliver the AppendEntries of n3 to n1.', 'd31A'],
+  ],
+  'own-term-commit': [
+    ['Write at n1, and deliver nothing.', 's1_x_1'],
+    ['Let n3 time out, and deliver both its RequestVotes.', 't3-d32V-d31V'],
+    ['Write at n3, and deliver nothing.', 's3_x_2'],
+    ['Let n1 time out, and deliver both its RequestVotes.', 't1-d13V-d12V'],
+    ['Deliver its AppendEntries to n2 twice, which commits the old entry.', 'd12A-d12A'],
+    ['Then let n3 time out, and get the vote of n2.', 't3-d32V'],
+  ],
+  'random-timeouts': [
+    ['Restart n3, so that its timer equals that of n2.', 'r3'],
+    ['Then kill n1, and let time run.', 'k1-cl'],
+  ],
+};
+
+/** Asserts that the page offers each of the steps, and that the last one solves the challenge. */
+function assertSolves(challenge: Challenge, steps: readonly LabStep[]): void {
+  const { win, start, records } = playChallenge(challenge, steps);
+  assert.equal(win?.step, start + steps.length);
+  assert.ok(records.every(({ isSkipped }) => !isSkipped));
+  for (const [at, step] of steps.entries()) {
+    const offered = movesAfter(challenge, steps.slice(0, at));
+    assert.ok(
+      offered.some((move) => isDeepStrictEqual(move, step)),
+      `step ${at + 1}`,
+    );
+  }
+}
+
 for (const challenge of challenges) {
   const { name } = challenge;
   const solution = stepsOfText(challenge.solution);
 
   test(`lab challenge ${name}: the reference solution uses only steps that a student can choose, and breaks Raft at its last step`, () => {
-    const { win, start, records } = playChallenge(challenge, solution);
-    assert.equal(win?.step, start + solution.length);
-    assert.ok(records.every(({ isSkipped }) => !isSkipped));
-    for (const [at, step] of solution.entries()) {
-      const offered = movesAfter(challenge, solution.slice(0, at));
-      assert.ok(
-        offered.some((move) => isDeepStrictEqual(move, step)),
-        `step ${at + 1}`,
-      );
-    }
+    assertSolves(challenge, solution);
     const page = readFileSync(join(root, 'docs/teaching/challenges.md'), 'utf8');
     assert.match(page, new RegExp(`^\\| \`${name}\` .* ${solution.length} steps \\|$`, 'm'));
+  });
+
+  test(`lab challenge ${name}: following the last hint solves it`, () => {
+    const pieces = lastHints[name] ?? [];
+    assert.equal(pieces.map(([words]) => words).join(' '), challenge.hints.at(-1));
+    const steps = pieces.flatMap(([, text]) => stepsOfText(text));
+    assertSolves(challenge, steps);
   });
 
   test(`lab challenge ${name}: the steps that break Raft with one rule removed do no harm to correct Raft`, () => {

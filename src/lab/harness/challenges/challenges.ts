@@ -11,7 +11,7 @@ export interface Challenge {
   /** Tells the player how the nodes behave now that the challenge's Raft rule is removed. */
   readonly instead: string;
   readonly goal: 'lost-write' | 'no-progress';
-  /** Each hint gives away more than the one before. */
+  /** Each hint gives away more than the one before, and the last one alone is enough. */
   readonly hints: readonly string[];
   /** Tells the player how the removed Raft rule would have prevented the failure. */
   readonly whySafe: string;
@@ -56,7 +56,7 @@ export const challenges: readonly Challenge[] = [
     hints: [
       'What does a node still know after a restart? Click one to see its disk.',
       'Start two elections in the same term, and get the third node to vote in both.',
-      'Let n1 and n3 time out. n2 votes for n1, restarts, and votes for n3. Then have one of the two leaders commit a write.',
+      'Let n1 and n3 time out. n2 votes for n1, restarts, and votes for n3. Then write at n1, and deliver the write to n2.',
     ],
     whySafe:
       'The vote is on disk before the reply leaves, so a restarted node refuses a second candidate. Two majorities share a node, so a term has at most one leader.',
@@ -73,7 +73,7 @@ export const challenges: readonly Challenge[] = [
     hints: [
       'Messages need not arrive in the order in which they were sent.',
       'What does an old heartbeat do to a follower that has stored an entry since?',
-      'Send a heartbeat, and then a write. Deliver the write to n2 first, and the heartbeat second. Now only n1 has the entry, so elect another node.',
+      'Send a heartbeat, and then a write. Deliver the write to n2 first, and the heartbeat second. Now only n1 has the entry, so let n3 time out, and deliver its RequestVote to n2.',
     ],
     whySafe:
       'A late AppendEntries conflicts with nothing, so it deletes nothing. The entry stays on a majority, and no candidate can win without it.',
@@ -90,7 +90,7 @@ export const challenges: readonly Challenge[] = [
     hints: [
       'First make two logs differ at index 1: a leader can take a write that it never replicates.',
       'A new leader assumes that every log matches its own. Without the check, nobody corrects it.',
-      'Write at n1, and deliver nothing. Elect n2, and commit another write with n3. Then elect n3, and have n1 follow it until n1 applies its own old entry.',
+      'Write at n1, and deliver nothing. Let n2 time out, and get the vote of n3. Write at n2, and deliver that to n3, followed by a heartbeat, which announces the commit. Let n3 time out, and get the vote of n2. Then deliver the AppendEntries of n3 to n1.',
     ],
     whySafe:
       'The follower rejects entries that do not continue its log. The leader steps back to where the logs agree, and overwrites the stale entry before it can be applied.',
@@ -106,8 +106,8 @@ export const challenges: readonly Challenge[] = [
     goal: 'lost-write',
     hints: [
       'This is Figure 8 of the paper. A log whose last entry has a later term wins a vote, whatever the voter has.',
-      'Give n1 and n3 different entries at index 1, in terms 1 and 2, and replicate neither.',
-      'Then elect n1 again, and let it copy its old entry to n2, which commits it. n3 has the later last term, so it can still be elected.',
+      'Give n1 and n3 different entries at index 1, in terms 1 and 2. Even when n1 has committed its entry in term 3, n3 can still be elected.',
+      'Write at n1, and deliver nothing. Let n3 time out, and deliver both its RequestVotes. Write at n3, and deliver nothing. Let n1 time out, and deliver both its RequestVotes. Deliver its AppendEntries to n2 twice, which commits the old entry. Then let n3 time out, and get the vote of n2.',
     ],
     whySafe:
       'The old entry is not committed, and its client gets no reply, until an entry of the current term is on a majority too. Until then, it may be overwritten without harm.',
