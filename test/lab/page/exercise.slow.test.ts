@@ -35,6 +35,8 @@ async function openExercise(t: CleanupScope, table: ReadTable | null): Promise<P
 const button = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true });
 
+const editor = (page: Page) => page.getByRole('textbox');
+
 const reveal = (page: Page, question: string) =>
   page.getByRole('article', { name: question }).getByRole('button', { name: 'Show' }).click();
 
@@ -139,3 +141,84 @@ test(
     await page.getByText('Step 1 of 3').waitFor();
   },
 );
+
+test('typed tables outlast the other buttons, Back and a reload', options, async (t) => {
+  const page = await openExercise(t, readTable('x: 1; y: 1; z: 1 5'));
+  await button(page, 'Figure 8 (c)').click();
+  await button(page, 'Edit the table').click();
+  const typed = 'Quiz 2\na: 1 1\nb: 1 2\nc: 1';
+  await editor(page).fill(typed);
+  await button(page, 'b has crashed').click();
+  await button(page, 'Figure 8 (e)').click();
+  await button(page, 'S1 has crashed').click();
+  await page.goBack();
+  await untilDrawn(page, 'a:11 b:12 c:1');
+  await button(page, 'My table 2').click();
+  assert.equal(await editor(page).inputValue(), typed);
+
+  const unfinished = `${typed}\nd: 1 x`;
+  await editor(page).fill(unfinished);
+  await page.reload();
+  assert.equal(await editor(page).inputValue(), unfinished);
+  await button(page, 'Figure 7').click();
+  await page.reload();
+  await button(page, 'My table 2').click();
+  assert.equal(await editor(page).inputValue(), unfinished);
+  await button(page, 'My table 1').click();
+  await untilDrawn(page, 'x:1 y:1 z:15');
+});
+
+test(
+  'Back leads from a run to the questions, and steps by hand are kept and begin after the crashes',
+  options,
+  async (t) => {
+    const page = await openExercise(t, readTable('a: 1 2; b: 1; c: 1 (crashed)'));
+    await reveal(page, 'Who can win the next election?');
+    await button(page, /^Play: a can win/).click();
+    await page.reload();
+    await page.getByText(/^Step \d of 3$/).waitFor();
+    await page.goBack();
+    await button(page, /^Play: a can win/).waitFor();
+
+    await button(page, 'Go on by hand').click();
+    const node = (name: string) => page.getByRole('group', { name, exact: true });
+    await node('a').getByRole('button', { name: 'Time out' }).click();
+    await button(page, 'Back to the questions').dblclick();
+    await button(page, 'Go on by hand').click();
+    await page.reload();
+    await node('a').getByText('candidate').waitFor();
+    await button(page, 'Start again').click();
+    await node('a').getByText('follower').waitFor();
+    assert.match(await node('c').innerText(), /dead/);
+    await button(page, 'Undo').click();
+    await node('a').getByText('candidate').waitFor();
+    for (const key of 'uu') await page.keyboard.press(key);
+    await page.getByText('0 steps').waitFor();
+    assert.match(await node('c').innerText(), /dead/);
+  },
+);
+
+test('long names stay inside their circles, and differ from each other', options, async (t) => {
+  const names = [
+    'Frankfurt am Main',
+    'follower 1',
+    'follower 2',
+    'WASHINGTON',
+    '東京データセンター',
+  ];
+  const page = await openExercise(t, readTable(names.map((name) => `${name}: [1]`).join('\n')));
+  await page.getByLabel('Colours').selectOption('projector');
+  await button(page, 'Go on by hand').click();
+  for (const size of [
+    { width: 1280, height: 720 },
+    { width: 390, height: 844 },
+  ]) {
+    await page.setViewportSize(size);
+    await eventually(() =>
+      page.evaluate(`[...document.querySelectorAll('.stage .node-id')].filter((name) =>
+        name.offsetWidth <= name.parentElement.offsetWidth).length === ${names.length}`),
+    );
+    const shown = await page.locator('.stage .node-id').allInnerTexts();
+    assert.equal(new Set(shown).size, names.length);
+  }
+});

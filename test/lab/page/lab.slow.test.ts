@@ -101,8 +101,39 @@ test(
     await page.getByRole('heading', { name: /is broken$/ }).waitFor();
     await button(page, 'Copy link').click();
     await page.getByText('It works only on this device.').waitFor();
+    await page.getByText('leto-cluster lab break --base-url URL').waitFor();
     await page.goto(await page.getByRole('dialog').getByLabel('Address').inputValue());
     await page.getByRole('heading', { name: /^Solved in/ }).waitFor();
+  },
+);
+
+test(
+  'an attempt and its hints outlast Start again, a reload, a replay and another challenge',
+  options,
+  async () => {
+    const page = await openChallenges('#challenge=vote-restriction');
+    const untilSteps = (count: string) =>
+      page.getByRole('region', { name: 'Your move' }).getByText(count, { exact: true }).waitFor();
+    await move(page, 'n1', 'Write').click();
+    await move(page, 'n1 to n2', 'Deliver').click();
+    const attempt = page.url();
+    for (const hint of [1, 2, 3]) await button(page, `Hint ${hint} of 3`).click();
+    await button(page, 'Start again').click();
+    await page.reload();
+    await page.getByText('Undo brings back 2').waitFor();
+    await button(page, 'Undo').click();
+    await untilSteps('2 steps');
+
+    await button(page, 'Show the shortest').click();
+    await button(page, 'Replay with the rule restored').click();
+    await page.goBack();
+    await untilSteps('2 steps');
+    await page.getByLabel('Challenge', { exact: true }).selectOption('random-timeouts');
+    await untilSteps('0 steps');
+    await page.getByLabel('Challenge', { exact: true }).selectOption('');
+    await page.getByRole('link', { name: /The vote restriction/ }).click();
+    await untilSteps('2 steps');
+    assert.equal(page.url(), attempt);
   },
 );
 

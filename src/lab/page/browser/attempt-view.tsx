@@ -11,14 +11,17 @@ import {
   stepSentences,
   stepsOfText,
 } from '../../harness/index.ts';
-import { type ChallengePosition, toChallengeLink } from './challenge-link.ts';
+import { resumingLink } from './challenge-link.ts';
 import { AttemptVerdict } from './harm-banner.tsx';
 import { PlayByHand, type PlayerSteps } from './play-by-hand.tsx';
 
-export type AttemptProps = ChallengePosition & PlayerSteps;
+export interface AttemptProps extends PlayerSteps {
+  readonly challenge: Challenge;
+}
 
 export function AttemptView(props: AttemptProps & { readonly onRestore: () => void }): ReactNode {
-  const { challenge, steps, onRestore } = props;
+  const { challenge, attempts, onRestore } = props;
+  const { steps } = attempts;
   const attempt = useMemo(() => playChallenge(challenge, steps), [challenge, steps]);
   const sentences = useMemo(() => attemptSentences(attempt), [attempt]);
   const { records, start, win } = attempt;
@@ -54,7 +57,7 @@ function Solved({ challenge, count, onRestore }: SolvedProps): ReactNode {
       <button type="button" className="primary" onClick={onRestore}>
         Replay with the rule restored
       </button>
-      {next && <a href={toChallengeLink({ challenge: next, steps: [] })}>Next: {next.title}</a>}
+      {next && <a href={resumingLink(next)}>Next: {next.title}</a>}
     </div>
   );
 }

@@ -1,8 +1,9 @@
 /** What a challenge asks for: the missing rule, the goal, and hints on request. */
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { scrolledByKeys } from '../../../screens/web/page/index.ts';
 import type { Challenge } from '../../harness/index.ts';
+import { useKept } from './use-kept.ts';
 
 const goals: Readonly<Record<Challenge['goal'], string>> = {
   'lost-write': 'Get a write acknowledged, and then make the cluster lose it.',
@@ -19,7 +20,7 @@ interface ChallengeBriefProps {
 export function ChallengeBrief(props: ChallengeBriefProps): ReactNode {
   const { challenge, onShowShortest, children } = props;
   const { rule, section, instead, goal, hints } = challenge;
-  const [shown, setShown] = useState(0);
+  const [shown, setShown] = useKept(`hints ${challenge.name}`, 0);
   const hasMore = shown < hints.length;
   const ref = useRef<HTMLElement>(null);
   useEffect(() => {

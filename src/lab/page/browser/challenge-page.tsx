@@ -1,18 +1,36 @@
 /** The page of one challenge. Shows either the player's attempt or a replay. */
 
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useLayoutEffect, useMemo } from 'react';
 import { CopyLink, ThemeButton } from '../../../screens/web/page/index.ts';
 import { challenges, type LabStep, stepsOfText } from '../../harness/index.ts';
-import { type AttemptProps, AttemptView } from './attempt-view.tsx';
+import { type Attempts, noAttempts, turnedTo } from '../attempts.ts';
+import { AttemptView } from './attempt-view.tsx';
 import { ChallengeBrief } from './challenge-brief.tsx';
-import { toChallengeLink } from './challenge-link.ts';
+import { type ChallengePosition, resumingLink, toChallengeLink } from './challenge-link.ts';
 import { type ChallengeReplay, ReplayView } from './replay-view.tsx';
 import { SearchButton } from './search-button.tsx';
+import { useKept } from './use-kept.ts';
+import type { Places } from './use-place.ts';
 
-export function ChallengePage(props: AttemptProps): ReactNode {
-  const { challenge, steps, onProblem } = props;
-  const [replay, setReplay] = useState<ChallengeReplay | null>(null);
-  useEffect(() => {
+interface ChallengePageProps extends ChallengePosition {
+  readonly place: Places<ChallengeReplay>;
+  readonly onProblem: (text: string) => void;
+}
+
+export function ChallengePage(props: ChallengePageProps): ReactNode {
+  const { challenge, steps, place, onProblem } = props;
+  const { link, view: replay } = place;
+  const [kept, keep] = useKept(challenge.name, noAttempts);
+  // The URL says which steps are shown. If a link has brought others, the player's own are set aside.
+  const attempts = useMemo(() => turnedTo(kept, steps), [kept, steps]);
+  const onAttempts = (next: Attempts) => {
+    keep(next);
+    place.replace({ link: toChallengeLink({ challenge, steps: next.steps }), view: null });
+  };
+  // All replays share one entry of the history, so that Back leads from each to the player's steps.
+  const setReplay = (view: ChallengeReplay) => place[replay ? 'replace' : 'push']({ link, view });
+  useLayoutEffect(() => {
+    scrollTo(0, 0);
     document.title = `${challenge.title} - Break a rule`;
   }, [challenge]);
   const showShortest = () =>
@@ -26,7 +44,12 @@ export function ChallengePage(props: AttemptProps): ReactNode {
       <header>
         <h1>Break a rule</h1>
         <ChallengePicker name={challenge.name} />
-        <CopyLink title="A link to these steps" fragment={fragment} onProblem={onProblem} />
+        <CopyLink
+          verb="lab break"
+          title="A link to these steps"
+          fragment={fragment}
+          onProblem={onProblem}
+        />
         <ThemeButton />
       </header>
       <ChallengeBrief challenge={challenge} onShowShortest={showShortest}>
@@ -44,10 +67,13 @@ export function ChallengePage(props: AttemptProps): ReactNode {
           {...{ challenge, replay }}
           ownSteps={steps.length}
           onRestore={() => restore(replay.steps)}
-          onLeave={() => setReplay(null)}
+          onLeave={place.back}
         />
       ) : (
-        <AttemptView {...props} onRestore={() => restore(steps)} />
+        <AttemptView
+          {...{ challenge, attempts, onAttempts, onProblem }}
+          onRestore={() => restore(steps)}
+        />
       )}
     </main>
   );
@@ -60,7 +86,7 @@ function ChallengePicker({ name }: { name: string }): ReactNode {
       value={name}
       onChange={({ currentTarget: { value } }) => {
         const challenge = challenges.find((one) => one.name === value);
-        location.hash = challenge ? toChallengeLink({ challenge, steps: [] }) : '';
+        location.hash = challenge ? resumingLink(challenge) : '';
       }}
     >
       {challenges.map((one, at) => (

@@ -1,51 +1,38 @@
 /** Shows the challenge named in the URL, or the list of challenges. Keeps the player's steps in the URL. */
 
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { thrownMessage } from '../../../core/base/index.ts';
 import { Problem, ThemeButton } from '../../../screens/web/page/index.ts';
-import { challenges, type LabStep, stepsOfText } from '../../harness/index.ts';
-import { type ChallengePosition, fromChallengeLink, toChallengeLink } from './challenge-link.ts';
+import { challenges, stepsOfText } from '../../harness/index.ts';
+import { fromChallengeLink, resumingLink } from './challenge-link.ts';
 import { ChallengePage } from './challenge-page.tsx';
+import type { ChallengeReplay } from './replay-view.tsx';
+import { usePlace } from './use-place.ts';
 
-interface Opened {
-  readonly position: ChallengePosition | null;
-  readonly problem: string | null;
-  /** Counts navigations. Used as a React key, so that each one resets the hints and any replay. */
-  readonly visit: number;
-}
-
-function openAddress(visit: number): Opened {
+function positionAt(link: string) {
   try {
-    return { position: fromChallengeLink(location.hash), problem: null, visit };
+    return { position: fromChallengeLink(link), linkProblem: null };
   } catch (error) {
-    return { position: null, problem: `This link does not work: ${thrownMessage(error)}.`, visit };
+    return { position: null, linkProblem: `This link does not work: ${thrownMessage(error)}.` };
   }
 }
 
 export function ChallengesPage(): ReactNode {
-  const [opened, setOpened] = useState(() => openAddress(0));
-  useEffect(() => {
-    const follow = () => {
-      scrollTo(0, 0);
-      setOpened(({ visit }) => openAddress(visit + 1));
-    };
-    addEventListener('hashchange', follow);
-    return () => removeEventListener('hashchange', follow);
-  }, []);
-  const { position, problem, visit } = opened;
-  const setProblem = (text: string | null) => setOpened({ ...opened, problem: text });
-  const setSteps = (steps: readonly LabStep[]) => {
-    if (!position) return;
-    const next = { ...position, steps };
-    setOpened({ position: next, problem: null, visit });
-    // Do this last: Safari throws if the URL changes too often, and the state update above must not be lost.
-    history.replaceState(null, '', toChallengeLink(next));
-  };
+  const place = usePlace<ChallengeReplay>();
+  const opened = useMemo(() => positionAt(place.link), [place.link]);
+  const { position } = opened;
+  const [problem, setProblem] = useState<string | null>(null);
+  useEffect(() => setProblem(opened.linkProblem), [opened]);
   return (
     <>
       {problem && <Problem text={problem} onClose={() => setProblem(null)} />}
       {position ? (
-        <ChallengePage key={visit} {...position} onSteps={setSteps} onProblem={setProblem} />
+        <ChallengePage
+          key={position.challenge.name}
+          {...position}
+          place={place}
+          onProblem={setProblem}
+        />
       ) : (
         <ChallengeList />
       )}
@@ -54,6 +41,10 @@ export function ChallengesPage(): ReactNode {
 }
 
 function ChallengeList(): ReactNode {
+  useEffect(() => {
+    scrollTo(0, 0);
+    document.title = 'Break a rule';
+  }, []);
   return (
     <main className="challenge-list">
       <header>
@@ -67,7 +58,7 @@ function ChallengeList(): ReactNode {
       <ol>
         {challenges.map((challenge, at) => (
           <li key={challenge.name}>
-            <a className="lab-card" href={toChallengeLink({ challenge, steps: [] })}>
+            <a className="lab-card" href={resumingLink(challenge)}>
               <h2>
                 {at + 1}. {challenge.title}
               </h2>

@@ -11,12 +11,13 @@ import {
   messageMoves,
   type StepRecord,
 } from '../../harness/index.ts';
+import { type Attempts, turnedTo, undone } from '../attempts.ts';
 import { LabPicture, type LabPictureProps } from './lab-picture.tsx';
 import { MovePanel } from './move-panel.tsx';
 
 export interface PlayerSteps {
-  readonly steps: readonly LabStep[];
-  readonly onSteps: (steps: readonly LabStep[]) => void;
+  readonly attempts: Attempts;
+  readonly onAttempts: (attempts: Attempts) => void;
   readonly onProblem: (text: string) => void;
 }
 
@@ -33,12 +34,13 @@ interface PlayByHandProps extends PlayerSteps, Pick<LabPictureProps, 'verdict' |
 }
 
 export function PlayByHand(props: PlayByHandProps): ReactNode {
-  const { records, sentences, steps, solved, onSteps, onProblem, verdict, shows } = props;
+  const { records, sentences, attempts, solved, onAttempts, onProblem, verdict, shows } = props;
+  const { steps } = attempts;
   const last = records.length - 1;
   const take = (step: LabStep | null) => {
     if (steps.length >= challengeStepsMax) {
       onProblem(`An attempt has at most ${challengeStepsMax} steps. Undo some, or start again.`);
-    } else if (step) onSteps([...steps, step]);
+    } else if (step) onAttempts({ ...attempts, steps: [...steps, step] });
   };
   const takeIntent = (intent: Intent) => {
     const moment = records[last]?.after;
@@ -72,24 +74,32 @@ export function PlayByHand(props: PlayByHandProps): ReactNode {
   );
 }
 
-function UndoButtons({ steps, shortest, onSteps }: PlayByHandProps): ReactNode {
-  const undo = () => onSteps(steps.slice(0, -1));
+function UndoButtons({ attempts, shortest, onAttempts }: PlayByHandProps): ReactNode {
+  const { steps, earlier } = attempts;
+  const undo = () => onAttempts(undone(attempts));
   useKeys((key) => {
     if (key === 'u') undo();
     return key === 'u';
   });
   const isAtStart = steps.length === 0;
+  const setAside = isAtStart ? earlier.at(-1) : undefined;
   return (
     <div className="lab-buttons">
-      <button type="button" title="u" aria-disabled={isAtStart} onClick={undo}>
+      <button type="button" title="u" aria-disabled={isAtStart && !setAside} onClick={undo}>
         Undo
       </button>
-      <button type="button" aria-disabled={isAtStart} onClick={() => onSteps([])}>
+      <button
+        type="button"
+        aria-disabled={isAtStart}
+        onClick={() => onAttempts(turnedTo(attempts, []))}
+      >
         Start again
       </button>
       <output aria-live="off">
         <b>{pluralize(steps.length, 'step')}</b>{' '}
-        {shortest !== undefined && `shortest known: ${shortest}`}
+        {setAside
+          ? `Undo brings back ${setAside.length}`
+          : shortest !== undefined && `shortest known: ${shortest}`}
       </output>
     </div>
   );

@@ -1,30 +1,32 @@
 /** The page for a table of logs. It shows the table and its questions, or one of the runs that the answers offer. */
 
-import { type ReactNode, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { distinctTermColours } from '../../../../screens/picture/index.ts';
 import { CopyLink, Problem, TermColours, ThemeButton } from '../../../../screens/web/page/index.ts';
 import {
-  type Answer,
   answersOf,
-  type Claim,
   type LogTable,
   type ReadTable,
   solveTable,
 } from '../../../harness/exercise/index.ts';
 import { toTableLink } from '../../table-link.ts';
+import { type Places, usePlace } from '../use-place.ts';
 import { AnswerList } from './answer-list.tsx';
 import { HandView, RunView } from './run-views.tsx';
 import { TableCard } from './table-card.tsx';
-import { type TableState, useTable } from './use-table.ts';
+import { type ExerciseView, type TableState, useTable } from './use-table.ts';
 
 export function ExercisePage({ firstTable }: { readonly firstTable: ReadTable }): ReactNode {
   const [problem, setProblem] = useState<string | null>(null);
-  const state = useTable(firstTable, setProblem);
+  const place = usePlace<ExerciseView>();
+  const state = useTable(firstTable, place);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a problem is about one link.
+  useEffect(() => setProblem(state.linkProblem), [state.linkProblem, place.link]);
   const colours = useMemo(() => coloursOf(state.table), [state.table]);
   return (
     <TermColours value={colours}>
       {problem && <Problem text={problem} onClose={() => setProblem(null)} />}
-      <Exercise {...state} onProblem={setProblem} />
+      <Exercise {...state} place={place} onProblem={setProblem} />
     </TermColours>
   );
 }
@@ -37,32 +39,29 @@ function coloursOf({ logs }: LogTable) {
   return distinctTermColours([...terms, ...laterTerms.map((later) => (terms.at(-1) ?? 0) + later)]);
 }
 
-/** What the reader has asked for. It is about the table with this link, so another table hides all answers again. */
-interface Asked {
-  readonly link: string;
-  readonly questions: readonly Answer['topic'][];
-  readonly run: Claim | 'by hand' | null;
+interface ExerciseProps extends TableState {
+  readonly place: Places<ExerciseView>;
+  readonly onProblem: (text: string) => void;
 }
 
-function Exercise(props: TableState & { readonly onProblem: (text: string) => void }): ReactNode {
-  const { table, onProblem } = props;
+const byHand = 'by hand';
+
+function Exercise(props: ExerciseProps): ReactNode {
+  const { table, place, onProblem } = props;
+  const { view } = place;
   const link = toTableLink(table);
   const solution = useMemo(() => solveTable(table), [table]);
   const answers = useMemo(() => answersOf(solution), [solution]);
-  const nothing: Asked = { link, questions: [], run: null };
-  const [asked, setAsked] = useState(nothing);
-  if (asked.link !== link) setAsked(nothing);
-  const { questions, run } = asked;
-  const show = (shown: Asked['run']) => setAsked({ ...asked, run: shown });
+  const questions = view?.questions ?? [];
+  const played = answers.flatMap(({ claims }) => claims).find(({ text }) => text === view?.run);
+  const mode = view?.run === byHand ? 'attempt' : played?.run ? 'run' : 'table';
+  const show = (run: string) => place.push({ link, view: { ...view, run } });
   return (
-    <main
-      className="lab exercise"
-      data-mode={run === 'by hand' ? 'attempt' : run ? 'run' : 'table'}
-    >
+    <main className="lab exercise" data-mode={mode}>
       <header>
         <h1>Raft logs</h1>
-        {run && (
-          <button type="button" onClick={() => show(null)}>
+        {mode !== 'table' && (
+          <button type="button" onClick={place.back}>
             Back to the questions
           </button>
         )}
@@ -74,21 +73,16 @@ function Exercise(props: TableState & { readonly onProblem: (text: string) => vo
         />
         <ThemeButton />
       </header>
-      {run === 'by hand' && <HandView start={solution.start} onProblem={onProblem} />}
-      {run !== 'by hand' && run?.run && <RunView claim={run} run={run.run} />}
-      {!run && (
+      {mode === 'attempt' && <HandView key={link} start={solution.start} onProblem={onProblem} />}
+      {played?.run && <RunView key={link + played.text} claim={played} run={played.run} />}
+      {mode === 'table' && (
         <>
-          <TableCard
-            {...props}
-            solution={solution}
-            shown={questions}
-            onGoOn={() => show('by hand')}
-          />
+          <TableCard {...props} solution={solution} shown={questions} onGoOn={() => show(byHand)} />
           <AnswerList
             answers={answers}
             shown={questions}
-            onShown={(shown) => setAsked({ ...asked, questions: shown })}
-            onPlay={show}
+            onShown={(shown) => place.replace({ link, view: { ...view, questions: shown } })}
+            onPlay={({ text }) => show(text)}
           />
         </>
       )}

@@ -1,6 +1,6 @@
 /** The model solution at work on a table: in a run that an answer offers, or in steps that the reader chooses. */
 
-import { type ReactNode, useMemo, useState } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { joinNames } from '../../../../core/base/index.ts';
 import {
   type Claim,
@@ -8,15 +8,13 @@ import {
   playTableRun,
   type TableRun,
 } from '../../../harness/exercise/index.ts';
-import {
-  type EntriesText,
-  type LabStep,
-  type StepRecord,
-  stepSentences,
-} from '../../../harness/index.ts';
+import { type EntriesText, type StepRecord, stepSentences } from '../../../harness/index.ts';
+import { noAttempts } from '../../attempts.ts';
+import { toTableLink } from '../../table-link.ts';
 import { LabPicture } from '../lab-picture.tsx';
 import { PlayByHand } from '../play-by-hand.tsx';
 import { StepList } from '../step-list.tsx';
+import { useKept } from '../use-kept.ts';
 import { usePlayhead } from '../use-playhead.ts';
 
 /** A table shows only the terms of its entries, so their commands would mean nothing to the reader. */
@@ -27,12 +25,10 @@ const byTerm: EntriesText = (entries) => {
 };
 
 function sentencesOf({ logs, term }: TableRun['start'], records: readonly StepRecord[]): string[] {
-  const sentences = stepSentences(records, byTerm);
-  if (logs.every(({ length }) => length === 0)) return sentences;
-  return sentences.with(
-    0,
-    `The nodes have the logs of the table, and are in term ${term}. Nobody leads.`,
-  );
+  const opening = logs.every(({ length }) => length === 0)
+    ? 'The nodes start with empty logs.'
+    : `The nodes have the logs of the table, and are in term ${term}. Nobody leads.`;
+  return stepSentences(records, byTerm).with(0, opening);
 }
 
 export function RunView({ claim, run }: { claim: Claim; run: TableRun }): ReactNode {
@@ -53,12 +49,22 @@ export function HandView(props: {
   onProblem: (text: string) => void;
 }): ReactNode {
   const { start, onProblem } = props;
-  const [steps, onSteps] = useState<readonly LabStep[]>(() => crashSteps(start));
-  const records = useMemo(() => playTableRun({ start, steps }), [start, steps]);
-  const sentences = useMemo(() => sentencesOf(start, records), [start, records]);
+  const [attempts, onAttempts] = useKept(toTableLink(start), noAttempts);
+  const { steps } = attempts;
+  // The crashes belong to the table. They are no steps of the reader's, who could then undo them.
+  const records = useMemo(
+    () => playTableRun({ start, steps: [...crashSteps(start), ...steps] }),
+    [start, steps],
+  );
+  const sentences = useMemo(() => {
+    const [opening = '', ...rest] = sentencesOf(start, records.slice(start.crashed.length));
+    const crashed = start.names.filter((_, node) => start.crashed.includes(node));
+    const crashes = ` ${joinNames(crashed)} ${crashed.length === 1 ? 'has' : 'have'} crashed.`;
+    return [crashed.length > 0 ? opening + crashes : opening, ...rest];
+  }, [start, records]);
   return (
     <PlayByHand
-      {...{ records, sentences, steps, onSteps, onProblem }}
+      {...{ records, sentences, attempts, onAttempts, onProblem }}
       entriesText={byTerm}
       shows="terms"
     />

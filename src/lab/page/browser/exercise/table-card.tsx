@@ -10,7 +10,7 @@ import {
 } from '../../../harness/exercise/index.ts';
 import { paperTables } from './paper-tables.ts';
 import { TableFigure } from './table-figure.tsx';
-import type { TableState } from './use-table.ts';
+import type { OwnTable, TableState } from './use-table.ts';
 
 interface TableCardProps extends TableState {
   readonly solution: TableSolution;
@@ -20,17 +20,16 @@ interface TableCardProps extends TableState {
 }
 
 export function TableCard(props: TableCardProps): ReactNode {
-  const { table, solution, shown, text, mistake, edit, choose, onGoOn } = props;
-  const [isEditing, setEditing] = useState(false);
-  const onCrash = (node: number) => {
-    const crashed = [...table.names.keys()].filter(
-      (at) => table.crashed.includes(at) !== (at === node),
-    );
-    choose({ ...table, crashed, ignored: [] });
+  const { table, solution, shown, text, mistake, own, ownTables } = props;
+  const { edit, toggleCrash, choose, onGoOn } = props;
+  const [isEditing, setEditing] = useState(mistake !== null);
+  const reopen = (one: OwnTable) => {
+    if (one.mistake !== null) setEditing(true);
+    choose(one.table, one.number);
   };
   return (
     <section className="table-card" aria-label="The table" data-stale={mistake !== null}>
-      <TableFigure {...{ solution, shown, onCrash }} />
+      <TableFigure {...{ solution, shown }} onCrash={toggleCrash} />
       {table.ignored.length > 0 && <p className="ignored">{ignoredText(table.ignored)}</p>}
       {isEditing && (
         <div className="editor">
@@ -61,12 +60,25 @@ export function TableCard(props: TableCardProps): ReactNode {
           <button
             key={name}
             type="button"
-            aria-pressed={tableText(readTable(figure)) === tableText(table)}
+            aria-pressed={!own && tableText(readTable(figure)) === tableText(table)}
             onClick={() => choose(readTable(figure))}
           >
             {name}
           </button>
         ))}
+        {ownTables
+          .toSorted((a, b) => a.number - b.number)
+          .map((one) => (
+            <button
+              key={one.number}
+              type="button"
+              title={tableText(one.table)}
+              aria-pressed={one === own}
+              onClick={() => reopen(one)}
+            >
+              {ownTables.length === 1 ? 'My table' : `My table ${one.number}`}
+            </button>
+          ))}
         <button
           type="button"
           hidden={!solution.candidates}

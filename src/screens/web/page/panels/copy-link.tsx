@@ -11,8 +11,8 @@ interface CopyLinkProps {
   /** Resolves with the link's URL fragment, including the `#`. */
   readonly fragment: () => Promise<string>;
   readonly onProblem: (text: string) => void;
-  /** The subcommand that writes this page to a file. */
-  readonly verb?: string;
+  /** The subcommand that serves and writes this page. The file of any other cannot open its links. */
+  readonly verb: string;
 }
 
 interface MadeLink {
@@ -24,7 +24,7 @@ interface MadeLink {
 
 const copiedMs = 2000;
 
-export function CopyLink({ title, fragment, onProblem, verb = 'world' }: CopyLinkProps): ReactNode {
+export function CopyLink({ title, fragment, onProblem, verb }: CopyLinkProps): ReactNode {
   const [isDone, setDone] = useState(false);
   const [doubtful, setDoubtful] = useState<MadeLink | null>(null);
   const showResult = (made: MadeLink) => {
@@ -94,8 +94,9 @@ function LinkAdvice(
       {isLocal && (
         <p>
           <b>It works only on this device.</b> For links that others can open, write the page with{' '}
-          <code>leto-cluster {verb} --out index.html</code>, put that file on a web site, and copy
-          links there. <code>--base-url</code> makes the links of this page point to that site.
+          <code>leto-cluster {verb} --out index.html</code>, put it on a web site, and copy links
+          there. To copy such links on this device, run{' '}
+          <code>leto-cluster {verb} --base-url URL</code> with the address of that page.
         </p>
       )}
       {isLong && (
