@@ -27,6 +27,15 @@ const features: readonly Feature[] = [
   },
 ];
 
+/** Returns the README's first command, and the sentence that introduces it as plain text. A release rewrites both. */
+function installation(): { readonly introduction: string; readonly command: string } {
+  const block = /((?:.+\n)+)\n<!-- first steps: start -->\n```sh\n([^`]+)\n```/;
+  const [, sentence, command] = block.exec(readProjectFile('README.md')) ?? [];
+  if (!sentence || !command) throw new Error('README.md has no <!-- first steps: start -->');
+  const introduction = sentence.replace(/\[([^\]]+)\]\([^)]+\)/g, '$1').replace(/[*`]/g, '');
+  return { introduction: introduction.trim(), command };
+}
+
 export function homePage(): SitePage {
   const { name, description } = JSON.parse(readProjectFile('package.json')) as {
     readonly name: string;
@@ -39,10 +48,12 @@ export function homePage(): SitePage {
       tagline: description,
       actions: [
         { text: 'Tour', link: '/tour' },
+        { theme: 'alt', text: 'Install', link: '/guides/install' },
         { theme: 'alt', text: 'Lessons', link: '/teaching/lessons' },
         { theme: 'alt', text: 'Library', link: '/reference/api/leto-cluster' },
       ],
     },
+    installation: installation(),
     features,
   };
   // JSON is valid YAML, so it can serve as front matter.

@@ -2,6 +2,7 @@
 
 import defaultTheme from 'vitepress/theme';
 import { h } from 'vue';
+import { InstallCommand } from './install-command.js';
 import { LiveCluster } from './live-cluster.js';
 import './style.css';
 
@@ -9,6 +10,7 @@ export default {
   extends: defaultTheme,
   Layout: () =>
     h(defaultTheme.Layout, null, {
+      'home-hero-actions-after': () => h(InstallCommand),
       'home-hero-after': () =>
         h('div', { class: 'home-cluster' }, h(LiveCluster, { fragment: '#world' })),
     }),

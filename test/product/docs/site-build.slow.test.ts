@@ -10,6 +10,7 @@ import { missing } from '../../helpers/tools.ts';
 import { newPage, openBrowser, type Page } from '../../screens/web/browser.ts';
 import { copyWorkingTree, executeLine } from '../package/packed.ts';
 import { filesIn, root } from '../style/source-files.ts';
+import { firstSteps } from './documents.ts';
 import { publishIn } from './published.ts';
 
 const base = 'https://course.example/leto-cluster/';
@@ -33,6 +34,39 @@ async function visit(t: TestContext, site: string): Promise<Page> {
     return route.fulfill({ path: join(site, file) });
   });
   return page;
+}
+
+/** `copy` is the published project, from which the site was built. */
+async function testFrontPage(t: TestContext, page: Page, copy: string): Promise<void> {
+  await t.test("the front page shows the published README's first command", async () => {
+    await page.goto(base);
+    const read = (name: string) => readFileSync(join(copy, name), 'utf8');
+    assert.equal(
+      await page.locator('.home-install code').innerText(),
+      firstSteps('README.md', 'start', read).join(' && '),
+    );
+  });
+
+  await t.test(
+    "the front page's cluster outlasts a reload, opens on its own page, and leaves the saved theme alone",
+    async () => {
+      await page.goto(`${base}world.html`);
+      await page.evaluate("localStorage.setItem('leto-cluster-theme', 'projector')");
+      await page.goto(base);
+      const frame = page.frameLocator('iframe');
+      await frame.locator('[data-phase=leader]').first().waitFor();
+      await frame.getByRole('button', { name: /^Kill/ }).first().click();
+      const dead = '.node:has([data-phase=dead])';
+      const killed = await frame.locator(dead).getAttribute('data-node');
+      await page.waitForFunction("frames[0].location.hash.startsWith('#world=')");
+      await page.reload();
+      assert.equal(await frame.locator(dead).getAttribute('data-node'), killed);
+      await page.getByRole('link', { name: 'Open this cluster on a page of its own' }).click();
+      await page.waitForURL(/world\.html#world=/);
+      assert.equal(await page.locator(dead).getAttribute('data-node'), killed);
+      assert.equal(await page.locator('html').getAttribute('data-theme'), 'projector');
+    },
+  );
 }
 
 test('the site builds, and has every file that its pages link to or load', {
@@ -79,6 +113,8 @@ test('the site builds, and has every file that its pages link to or load', {
       }
     },
   );
+
+  await testFrontPage(t, page, copy);
 
   await t.test(
     'a search finds the guides before the API, except for a name of the API',
