@@ -11,40 +11,35 @@ function emsOf(text: string): number {
   return [...text].reduce((sum, char) => sum + emsOfChar(char), 0);
 }
 
-/** A way to shorten: it leaves out the first `skipped` characters, and keeps the last `kept`. */
-interface Cut {
-  readonly skipped: number;
-  readonly kept: number;
+/** Keeps the last `kept` characters of `text`, and as many of its first as fit. */
+function cutTo(text: string, ems: number, kept = 0): string {
+  if (emsOf(text) <= ems) return text;
+  const [first = '', ...rest] = text;
+  const end = `…${rest.splice(rest.length - kept).join('')}`;
+  let left = ems - emsOf(first + end);
+  const fitting = rest.filter((char) => {
+    left -= emsOf(char);
+    return left >= 0;
+  });
+  return `${first}${fitting.join('').trimEnd()}${end}`;
 }
-
-function shortenedBy({ skipped, kept }: Cut, name: string, ems: number): string {
-  if (emsOf(name) <= ems) return name;
-  const chars = [...name];
-  const withEnd = (end: number) =>
-    [
-      skipped > 0 ? '…' : '',
-      chars.slice(skipped, end).join('').trim(),
-      end < chars.length ? '…' : '',
-      chars.slice(chars.length - kept).join(''),
-    ].join('');
-  let end = chars.length - kept;
-  while (end > skipped + 1 && emsOf(withEnd(end)) > ems) end -= 1;
-  return withEnd(end);
-}
-
-/** Names that begin alike mostly end in a number, so these come before any cut that drops the beginning. */
-const usualCuts = [0, 1, 2].map((kept) => ({ skipped: 0, kept }));
 
 /** Returns `name` if it is at most `ems` wide, and otherwise a form such as `Wash…`, `foll…2` or `…2 (e…`. */
 export function shortName(name: string, nodes: readonly { id: string }[], ems: number): string {
   if (emsOf(name) <= ems) return name;
-  const cuts = [...usualCuts, ...[...name].map((_, at) => ({ skipped: at + 1, kept: 0 }))];
-  const telling = cuts.find((cut) => {
-    const short = shortenedBy(cut, name, ems);
-    return nodes.every(({ id }) => id === name || shortenedBy(cut, id, ems) !== short);
-  });
-  return shortenedBy(telling ?? { skipped: 0, kept: 0 }, name, ems);
+  const alike = nodes.map(({ id }) => id).filter((id) => cutTo(id, ems) === cutTo(name, ems));
+  // Names that begin alike mostly end in a number.
+  const kept = [0, 1, 2].find(
+    (count) => new Set(alike.map((id) => cutTo(id, ems, count))).size === alike.length,
+  );
+  if (kept !== undefined) return cutTo(name, ems, kept);
+  const chars = [...name];
+  const differing = chars.findIndex((char, at) => alike.some((id) => [...id][at] !== char));
+  return differing > 0 ? `…${cutTo(chars.slice(differing).join(''), ems - 1)}` : cutTo(name, ems);
 }
+
+/** A name up to this width, such as `top`, would get no narrower with an ellipsis. */
+const uncutEms = 2.4;
 
 /** Returns the text for the circle of the node `id`, and its font size as a CSS value. */
 export function nameInCircle(
@@ -55,7 +50,7 @@ export function nameInCircle(
   const width = 1.75 * radius;
   // The most that --text-min can be, in any theme.
   const fontMin = Math.max(12, 0.88 * em);
-  const name = shortName(id, nodes, width / fontMin);
+  const name = shortName(id, nodes, Math.max(uncutEms, width / fontMin));
   const size = Math.min(0.56 * radius, width / emsOf(name));
   return { name, fontSize: `max(var(--text-min), ${size}px)` };
 }
