@@ -11,9 +11,9 @@ import {
   stepSentences,
   stepsOfText,
 } from '../../harness/index.ts';
-import { resumingLink } from './challenge-link.ts';
 import { AttemptVerdict } from './harm-banner.tsx';
 import { PlayByHand, type PlayerSteps } from './play-by-hand.tsx';
+import { resumingLink } from './resuming-link.ts';
 
 export interface AttemptProps extends PlayerSteps {
   readonly challenge: Challenge;

@@ -9,8 +9,6 @@ import {
   stepsAsText,
   stepsOfText,
 } from '../../harness/index.ts';
-import type { Attempts } from '../attempts.ts';
-import { keptValue } from './use-kept.ts';
 
 const linkVersion = 1;
 
@@ -22,11 +20,6 @@ export interface ChallengePosition {
 export function toChallengeLink({ challenge, steps }: ChallengePosition): string {
   const taken = steps.length === 0 ? '' : `&v=${linkVersion}&steps=${stepsAsText(steps)}`;
   return `#challenge=${challenge.name}${taken}`;
-}
-
-/** Returns the link to where the player has left `challenge` in this tab, or else to its start. */
-export function resumingLink(challenge: Challenge): string {
-  return toChallengeLink({ challenge, steps: keptValue<Attempts>(challenge.name)?.steps ?? [] });
 }
 
 /**

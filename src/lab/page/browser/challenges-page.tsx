@@ -4,9 +4,10 @@ import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { thrownMessage } from '../../../core/base/index.ts';
 import { Problem, ThemeButton } from '../../../screens/web/page/index.ts';
 import { challenges, stepsOfText } from '../../harness/index.ts';
-import { fromChallengeLink, resumingLink } from './challenge-link.ts';
+import { fromChallengeLink } from './challenge-link.ts';
 import { ChallengePage } from './challenge-page.tsx';
 import type { ChallengeReplay } from './replay-view.tsx';
+import { resumingLink } from './resuming-link.ts';
 import { usePlace } from './use-place.ts';
 
 function positionAt(link: string) {

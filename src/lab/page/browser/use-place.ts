@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from 'react';
 
-export interface Place<View> {
+interface Place<View> {
   /** The URL's fragment, which is all that a link shares. */
   readonly link: string;
   /** What else is on the screen. It is null after a link was followed. */
