@@ -6,6 +6,7 @@ import { Playing } from '../recorded-page.tsx';
 import { fragmentOf, keepAddress } from '../sources/address-keeper.ts';
 import type { SimulatedCluster } from '../sources/simulated-cluster.ts';
 import { useRecording } from '../sources/use-recording.ts';
+import { useShownFragment } from '../sources/use-shown-fragment.ts';
 import type { TimelineProps } from '../time/timeline.tsx';
 import { CopyLink } from './copy-link.tsx';
 import { Problem } from './problem.tsx';
@@ -39,6 +40,7 @@ interface SimulationProps {
 function Simulation({ cluster, onProblem }: SimulationProps): ReactNode {
   const { view, mayAct } = useSyncExternalStore(cluster.subscribe, cluster.state);
   useEffect(() => keepAddress(cluster, onProblem), [cluster, onProblem]);
+  useShownFragment(() => fragmentOf(cluster));
   if (!view) return null;
   const { branch, isPast, sought } = cluster;
   const timeline: TimelineProps = {
@@ -60,6 +62,7 @@ function Simulation({ cluster, onProblem }: SimulationProps): ReactNode {
       isNew={cluster.isUntouched && !isPast}
     >
       <CopyLink
+        verb="world"
         title={
           cluster.bookmark ? 'A link to this step, with your predictions' : 'A link to this moment'
         }

@@ -16,6 +16,7 @@ import {
   type SlideRow,
 } from '../../../picture/index.ts';
 import { NodeFacts } from './node-facts.tsx';
+import { shortName } from './short-name.ts';
 import { type ShownKeys, shownKeys } from './shown-keys.ts';
 import type { StageLayout } from './stage-layout.ts';
 import { shownPhase } from './stage-node.tsx';
@@ -28,6 +29,8 @@ interface NodeLabelProps {
   readonly layout: StageLayout;
 }
 
+/** The room for the name in "voted for n1". */
+const votedNameEms = 5;
 /** A label with fewer lines than this leaves its sentences to the caption of the picture. */
 const sentenceLinesMin = 4;
 /** A label narrower than this many em has room only for the glyph of a role. */
@@ -175,7 +178,8 @@ function votesText(view: ClusterView, node: NodeView, isShort: boolean): string 
   // A pre-candidate's count is left out while time runs, as are its messages.
   if (votes) return view.speed === 0 && !isShort ? `${count} pre-votes` : null;
   if (role !== 'follower' || leader !== null || votedFor === null) return null;
-  return `${isShort ? '' : 'voted '}for ${votedFor === id ? 'itself' : votedFor}`;
+  const name = votedFor === id ? 'itself' : shortName(votedFor, view.nodes, votedNameEms);
+  return `${isShort ? '' : 'voted '}for ${name}`;
 }
 
 export function KeyValues(props: ShownKeys & { readonly hasMoreLine: boolean }): ReactNode {

@@ -12,6 +12,7 @@ import {
 import type { Point } from '../motion/geometry.ts';
 import { useTermColour } from '../use-term-colour.ts';
 import { isDetailed } from './flights.ts';
+import { nameInCircle } from './short-name.ts';
 import type { StageLayout } from './stage-layout.ts';
 import { TimerArc } from './timer-arc.tsx';
 
@@ -44,7 +45,7 @@ export function StageNode(props: StageNodeProps): ReactNode {
   // A node that is cut off tries again several times a second, which would only make its timer flicker.
   const hasTimer = slide.shows('timers') && !(phase === 'preCandidate' && !isDetailed(view.speed));
   const timer = hasTimer && node.state === 'running' && node.report?.electionTimer;
-  const idSize = `max(var(--text-min), ${Math.min(0.56, 2.4 / node.id.length) * radius}px)`;
+  const { name, fontSize: idSize } = nameInCircle(node.id, view.nodes, layout);
   const size = { width: 2 * reach, height: 2 * reach, padding: reach - radius };
   return (
     <button
@@ -59,7 +60,9 @@ export function StageNode(props: StageNodeProps): ReactNode {
     >
       {timer && <TimerArc timer={timer} />}
       <NodeShape phase={shape ?? 'follower'}>
-        <b className="node-id">{node.id}</b>{' '}
+        <b className="node-id" title={node.id}>
+          {name}
+        </b>{' '}
         {hasTerm && (
           <small>
             <span className={hasWord ? undefined : 'spoken'}>{inEngineWords(view, 'term')} </span>
