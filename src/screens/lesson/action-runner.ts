@@ -9,6 +9,7 @@ import { shellCommandOf } from './actions.ts';
 import type { Action, CommandAction, IntentAction } from './lesson.ts';
 import type { LessonCluster, LessonUi, SentCommands } from './lesson-environment.ts';
 import { type StepPlayback, settle } from './playback.ts';
+import { noReply } from './replies.ts';
 
 const transientCodes: readonly string[] = [
   'LETO_NODE_STATE',
@@ -140,7 +141,7 @@ export class ActionRunner {
     };
     replies.then(
       (all) => report(all.at(-1) ?? ''),
-      () => report('(error) UNCERTAIN the connection was lost before the reply'),
+      () => report(noReply),
     );
     await arrived;
     await settle(this.#cluster);

@@ -10,26 +10,40 @@ import type { Score } from './predictions.ts';
 /** How many different students may vote on the multiple-choice questions of one lesson. */
 export const votersMax = 1000;
 
+/** The vote on one question. */
+interface Ballot {
+  /** Each voter's choice. */
+  readonly votes: Map<string, number>;
+  tally: readonly number[];
+  /** True once the answer has been shown. */
+  isClosed: boolean;
+}
+
 export class ClassVotes {
   readonly #scores = new Map<string, Score>();
-  /** Each voter's choice, by the number of the step. */
-  readonly #votesByStep = new Map<number, Map<string, number>>();
-  #votes = new Map<string, number>();
-  /** The numbers of the lesson steps whose correct answer has been shown. Votes on them no longer score. */
-  readonly #revealed = new Set<number>();
-  #tally: readonly number[] = [];
-  /** The number of the step that the votes are about. */
+  /** The latest vote on each step, by its number. */
+  readonly #ballots = new Map<number, Ballot>();
+  /** The vote that stood when each step's answer was first shown. Later ones do not score. */
+  readonly #scored = new Map<number, Ballot>();
   #step = 0;
-  /** True if the votes stay when that step starts again. */
-  #areKept = false;
+  #ballot = newBallot([]);
 
   /** How many students chose each answer to the current question. Null until someone has voted. */
   get tally(): readonly number[] | null {
-    return this.#votes.size === 0 ? null : this.#tally;
+    return this.#ballot.votes.size === 0 ? null : this.#ballot.tally;
+  }
+
+  /** True if the class has seen the answer to the current question, also when the lesson has gone back to it. */
+  get isClosed(): boolean {
+    return this.#ballot.isClosed;
   }
 
   voteOf(voter: string): number | null {
-    return this.#votes.get(voter) ?? null;
+    return this.#ballot.votes.get(voter) ?? null;
+  }
+
+  scoredVoteOf(voter: string): number | null {
+    return this.#scored.get(this.#step)?.votes.get(voter) ?? null;
   }
 
   scoreOf(voter: string): Score {
@@ -41,23 +55,24 @@ export class ClassVotes {
    * @throws {LetoError} LETO_BAD_OPTION for an unknown choice, LETO_NODE_STATE when there are too many voters
    */
   cast(voter: string, choice: number): void {
-    if (this.#tally[choice] === undefined) {
+    const ballot = this.#ballot;
+    if (ballot.tally[choice] === undefined) {
       throw new LetoError('LETO_BAD_OPTION', 'this step has no such choice');
     }
     if (!this.#scores.has(voter) && this.#scores.size >= votersMax) {
       throw new LetoError('LETO_NODE_STATE', `a lesson has at most ${votersMax} voters`);
     }
-    const before = this.#votes.get(voter);
+    const before = ballot.votes.get(voter);
     this.#scores.set(voter, this.scoreOf(voter));
-    this.#votes.set(voter, choice);
-    this.#tally = this.#tally.map(
+    ballot.votes.set(voter, choice);
+    ballot.tally = ballot.tally.map(
       (votes, at) => votes + Number(at === choice) - Number(at === before),
     );
   }
 
-  /** Keeps the votes for when their step starts again, even if its answer has been shown. */
-  keep(): void {
-    this.#areKept = true;
+  /** If the vote on the current step is closed, the class votes anew when that step next begins. */
+  askAgain(): void {
+    if (this.isClosed) this.#ballots.delete(this.#step);
   }
 
   /**
@@ -65,29 +80,29 @@ export class ClassVotes {
    * anyone voted, returns a `voted` event with the counts, which must be emitted before `event`.
    */
   follow(event: LessonEvent): readonly LessonEvent[] {
-    if (event.type === 'step') this.#open(event.number, event.choices);
+    if (event.type === 'step') {
+      this.#step = event.number;
+      this.#ballot = this.#ballots.get(event.number) ?? newBallot(event.choices);
+      this.#ballots.set(event.number, this.#ballot);
+    }
     if (event.type !== 'evidence') return [];
     const { number, correct } = event;
-    this.#areKept = false;
-    if (correct !== null && !this.#revealed.has(number)) this.#mark(correct);
-    this.#revealed.add(number);
+    this.#ballot.isClosed = true;
+    if (!this.#scored.has(number)) {
+      this.#scored.set(number, this.#ballot);
+      if (correct !== null) this.#mark(correct);
+    }
     return this.tally ? [{ type: 'voted', number, votes: this.tally }] : [];
   }
 
-  /** The class votes again only on a step that is repeated right after its answer, not after a slip such as Back. */
-  #open(step: number, choices: readonly string[]): void {
-    if (step === this.#step && !this.#areKept) this.#votesByStep.delete(step);
-    [this.#step, this.#areKept] = [step, true];
-    this.#votes = this.#votesByStep.get(step) ?? new Map();
-    this.#votesByStep.set(step, this.#votes);
-    const cast = [...this.#votes.values()];
-    this.#tally = choices.map((_, at) => cast.filter((choice) => choice === at).length);
-  }
-
   #mark(correct: number): void {
-    for (const [voter, choice] of this.#votes) {
+    for (const [voter, choice] of this.#ballot.votes) {
       const { right, made } = this.scoreOf(voter);
       this.#scores.set(voter, { right: right + Number(choice === correct), made: made + 1 });
     }
   }
+}
+
+function newBallot(choices: readonly string[]): Ballot {
+  return { votes: new Map(), tally: choices.map(() => 0), isClosed: false };
 }

@@ -31,6 +31,7 @@ export { parseLesson } from './parse-lesson.ts';
 export { scoreText } from './predictions.ts';
 export { PressGuard } from './press-guard.ts';
 export { type ProseBlock, proseBlocks, proseSpans } from './prose.ts';
+export { noReply } from './replies.ts';
 export { renderLessonReport } from './report.ts';
 export { runLesson } from './run-lesson.ts';
 export { workshop, workshopIn } from './workshop.ts';

@@ -12,6 +12,7 @@ import type { Activity, LessonRequest } from './lesson-environment.ts';
 import type { LessonEvent, LessonEventOf } from './lesson-events.ts';
 import { corePathEndText } from './lesson-transcript.ts';
 import { type Score, scoreText } from './predictions.ts';
+import { replyText } from './replies.ts';
 import { typedHere } from './typed-command.ts';
 import { workshop } from './workshop.ts';
 
@@ -38,6 +39,8 @@ export interface LessonCard {
   readonly isOpen: boolean;
   /** Whether the student's prediction was right, or the total score at the end. Null without a prediction. */
   readonly verdict: string | null;
+  /** Present if the choice that is marked right or wrong is not the one that counts. */
+  readonly scoreNote?: string;
   readonly commands: readonly string[];
   /** Feedback on the step so far: the latest hint, reply and unmet condition. */
   readonly news: readonly CardNews[];
@@ -79,6 +82,8 @@ export interface CardAction {
 export interface ChoiceState {
   readonly isOpen: boolean;
   readonly chosen: number | null;
+  /** The choice that counts towards the score. It differs from `chosen` after a second attempt. */
+  readonly scored: number | null;
   readonly votes: readonly number[] | null;
   readonly score: Score;
 }
@@ -86,6 +91,7 @@ export interface ChoiceState {
 const nothingChosen: ChoiceState = {
   isOpen: false,
   chosen: null,
+  scored: null,
   votes: null,
   score: { right: 0, made: 0 },
 };
@@ -206,10 +212,10 @@ function newsIn(since: readonly LessonEvent[]): CardNews[] {
   const reply = since.findLast((event) => event.type === 'reply');
   const missing = since.findLast((event) => event.type === 'notYet' || event.type === 'trouble');
   const why = missing?.type === 'notYet' ? missing.why : missing?.message;
-  const isNew = reply && !why?.includes(reply.text);
+  const isNew = reply && !why?.includes(reply.text) && !why?.includes(replyText(reply.text));
   return [
     ...(hint ? [{ text: `hint: ${hint.text}`, isAlert: false }] : []),
-    ...(isNew ? [{ text: `the reply was: ${reply.text}`, isAlert: false }] : []),
+    ...(isNew ? [{ text: replyText(reply.text), isAlert: false }] : []),
     ...(why === undefined ? [] : [{ text: `not yet: ${why}`, isAlert: true }]),
   ];
 }
@@ -220,7 +226,7 @@ function answerBody(
   choosing: ChoiceState,
   go: GoAction,
 ): CardBody {
-  const { chosen } = choosing;
+  const { chosen, scored } = choosing;
   const isMarked = chosen !== null && correct !== null;
   return {
     phase: 'answered',
@@ -229,6 +235,7 @@ function answerBody(
     question: step?.question ?? '',
     choices: step ? choicesOf(step, choosing, { correct, rebuttals }) : [],
     verdict: isMarked ? verdictText(chosen === correct) : null,
+    ...(isMarked && chosen !== scored && { scoreNote: 'Only the first attempt is scored.' }),
     evidence: text === '' ? [] : [text],
     actions: [go(next === null ? 'finish' : `next: ${next}`), ...navigationActions],
   };

@@ -5,14 +5,13 @@
 
 import { LetoError, Listeners, toErrorData, unreachable } from '../../core/base/index.ts';
 import type { Audience, ViewerRequest } from './audience.ts';
-import type { ClassVotes } from './class-votes.ts';
-import type { Lesson, Step } from './lesson.ts';
+import { inListOrder, type Lesson, type Step } from './lesson.ts';
 import { isDriving, type LessonCard } from './lesson-card.ts';
 import { LessonDisplay } from './lesson-display.ts';
 import type { LessonCluster, LessonRequest } from './lesson-environment.ts';
 import type { LessonOutcome, TimedLessonEvent } from './lesson-events.ts';
 import type { LessonPace } from './lesson-pace.ts';
-import type { Course } from './lesson-transcript.ts';
+import type { Course, LessonRecord } from './lesson-transcript.ts';
 import type { PredictionsByStep } from './predictions.ts';
 import { renderLessonReport } from './report.ts';
 import { runLesson } from './run-lesson.ts';
@@ -61,7 +60,7 @@ export type ControllerRequest =
   | { readonly type: 'ask'; readonly request: LessonRequest }
   | { readonly type: 'predict'; readonly choice: number }
   | { readonly type: 'leave' }
-  /** Goes on with the lesson that was left, at the same step and with the student's score and the class's votes. */
+  /** Goes on with the lesson that was left, at the same step and with its report, the student's score and the class's votes. */
   | { readonly type: 'continue' }
   | ViewerRequest;
 
@@ -84,7 +83,7 @@ interface Visit {
 }
 
 type Start = Omit<Extract<ControllerRequest, { type: 'begin' }>, 'type' | 'name'> & {
-  readonly votes?: ClassVotes;
+  readonly earlier?: LessonRecord;
 };
 
 /** How long a lesson step may take to complete once its command has been run on the student's behalf. */
@@ -101,7 +100,7 @@ export class LessonController {
   #state: ControllerState;
 
   constructor(options: ControllerOptions) {
-    this.#options = options;
+    this.#options = { ...options, lessons: inListOrder(options.lessons) };
     this.#state = this.#current();
   }
 
@@ -180,7 +179,10 @@ export class LessonController {
     });
   }
 
-  #enter(lesson: Lesson, { step = 1, predictions = {}, isWorkshop = false, votes }: Start): Visit {
+  #enter(
+    lesson: Lesson,
+    { step = 1, predictions = {}, isWorkshop = false, earlier }: Start,
+  ): Visit {
     this.#left = null;
     this.#visit?.ending.abort();
     // Fall back to step 1 if the step does not exist: a saved URL may predate an edit to the lesson.
@@ -189,8 +191,8 @@ export class LessonController {
     const display = new LessonDisplay({ view: () => cluster.view(), pace, course, onEvent });
     const path = isWorkshop ? workshopIn(course) : course;
     const next = path.find((_, at) => path[at - 1]?.name === lesson.name) ?? null;
-    display.begin(next ?? (isWorkshop ? 'closing' : null));
-    display.transcript.resume(lesson, predictions, firstStep, votes);
+    display.begin(next ?? (isWorkshop ? 'closing' : null), earlier);
+    display.transcript.resume(lesson, predictions, firstStep);
     display.subscribe(() => {
       if (display === this.#visit?.display) this.#changed();
     });
@@ -202,10 +204,12 @@ export class LessonController {
   #leave(): void {
     if (!this.#visit) return;
     const { lesson, display, ending, isWorkshop } = this.#visit;
-    const { step, predictions, isOver } = this.#state;
-    const { votes } = display.transcript;
+    const { step, isOver } = this.#state;
+    const { events, predictions, votes } = display.transcript;
+    // A copy of the events, because those of the visit are about to end with "stopped".
+    const earlier = { events: [...events], predictions, votes };
     // Between two lessons of the workshop, the place to continue is the start of the next one.
-    if (!isOver) this.#left = { lesson, step, predictions, isWorkshop, votes };
+    if (!isOver) this.#left = { lesson, step, isWorkshop, earlier };
     else if (isWorkshop && this.#visit.next)
       this.#left = { lesson: this.#visit.next, step: 1, isWorkshop };
     ending.abort();

@@ -18,7 +18,7 @@ import {
 import type { Activity, LessonRequest, LessonUi } from './lesson-environment.ts';
 import type { LessonEvent, TimedLessonEvent } from './lesson-events.ts';
 import type { LessonPace } from './lesson-pace.ts';
-import { type Course, LessonTranscript } from './lesson-transcript.ts';
+import { type Course, type LessonRecord, LessonTranscript } from './lesson-transcript.ts';
 import { scoreOf } from './predictions.ts';
 import { PressGuard } from './press-guard.ts';
 
@@ -61,10 +61,11 @@ export class LessonDisplay implements LessonUi {
 
   /** Returns the lesson panel's content for an audience member. `voter` is null until their browser sends its id. */
   viewerCard(voter: string | null): LessonCard | null {
-    const { predictions, votes } = this.transcript;
+    const { votes } = this.transcript;
     const card = this.#cardFor({
-      isOpen: predictions.isOpen,
+      isOpen: this.#isVoteOpen,
       chosen: votes.voteOf(voter ?? ''),
+      scored: votes.scoredVoteOf(voter ?? ''),
       votes: this.#card?.phase === 'answered' ? votes.tally : null,
       score: votes.scoreOf(voter ?? ''),
     });
@@ -74,9 +75,13 @@ export class LessonDisplay implements LessonUi {
     return { ...card, actions: [], news };
   }
 
-  /** Clears the display for a lesson, which `sequel` will follow. */
-  begin(sequel: NextLesson): void {
-    this.transcript = new LessonTranscript(this.#options.course);
+  get #isVoteOpen(): boolean {
+    return this.transcript.predictions.isOpen && !this.transcript.votes.isClosed;
+  }
+
+  /** Clears the display for a lesson, which `sequel` will follow. `earlier` is the record of a visit to continue. */
+  begin(sequel: NextLesson, earlier?: LessonRecord): void {
+    this.transcript = new LessonTranscript(this.#options.course, earlier);
     this.#sequel = sequel;
     this.#hiddenOrder = 0;
     this.setActivity('preparing');
@@ -140,7 +145,7 @@ export class LessonDisplay implements LessonUi {
 
   /** @throws {LetoError} LETO_NODE_STATE if voting is closed or full, LETO_BAD_OPTION for an unknown choice */
   vote(voter: string, step: number, choice: number): void {
-    if (!this.transcript.predictions.isOpen || step !== this.#card?.number) {
+    if (!this.#isVoteOpen || step !== this.#card?.number) {
       throw new LetoError('LETO_NODE_STATE', 'the vote on this step is closed');
     }
     this.transcript.votes.cast(voter, choice);
@@ -151,15 +156,17 @@ export class LessonDisplay implements LessonUi {
     const request = this.#request ?? (this.#options.pace?.isOver() ? 'go' : null);
     this.#request = null;
     if (request === 'go' && this.transcript.predictions.commit()) this.changed();
+    // After a detour, the same request only restores the step.
+    if (request === 'repeat' && this.#detour === null) this.transcript.askAgain();
     return request;
   }
 
   readonly subscribe = this.#listeners.subscribe;
 
   protected changed(): void {
-    const { isOpen, chosen } = this.transcript.predictions;
+    const { isOpen, chosen, scored } = this.transcript.predictions;
     const votes = this.transcript.votes.tally;
-    const card = this.#cardFor({ isOpen, chosen, votes, score: scoreOf(this.events) });
+    const card = this.#cardFor({ isOpen, chosen, scored, votes, score: scoreOf(this.events) });
     if (card && (card.phase !== this.#card?.phase || card.number !== this.#card.number))
       this.#guard.protect(worthProtecting(card, this.#card));
     const hold = (action: CardAction) =>

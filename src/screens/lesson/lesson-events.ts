@@ -15,6 +15,8 @@ export type LessonEvent =
       readonly section: string;
       readonly steps: number;
       readonly nodes: readonly { readonly id: NodeId; readonly port: number | null }[];
+      /** True if the lesson was left, and now goes on. */
+      readonly isContinued?: boolean;
     }
   | {
       readonly type: 'step';

@@ -11,27 +11,32 @@ import { Predictions, type PredictionsByStep, scoreOf } from './predictions.ts';
 /** The lessons that can be taken, in their order. */
 export type Course = readonly Pick<Lesson, 'name' | 'title' | 'track'>[];
 
+export type LessonRecord = Pick<LessonTranscript, 'events' | 'predictions' | 'votes'>;
+
 export class LessonTranscript {
-  readonly events: TimedLessonEvent[] = [];
-  readonly predictions = new Predictions();
-  votes = new ClassVotes();
+  readonly events: TimedLessonEvent[];
+  readonly predictions: Predictions;
+  readonly votes: ClassVotes;
   readonly #course: Course;
   #restored: readonly LessonEvent[] = [];
 
-  constructor(course: Course) {
+  /** `earlier` is the record of a visit to the same lesson, which this one continues. */
+  constructor(course: Course, earlier?: LessonRecord) {
     this.#course = course;
+    this.events = [...(earlier?.events ?? [])];
+    this.predictions = earlier?.predictions ?? new Predictions();
+    this.votes = earlier?.votes ?? new ClassVotes();
   }
 
-  /** Restores the predictions and votes of an earlier visit. Call this before the lesson runs. */
-  resume(
-    lesson: Lesson,
-    predictions: PredictionsByStep,
-    firstStep: number,
-    votes = this.votes,
-  ): void {
-    this.votes = votes;
-    votes.keep();
+  /** Restores the predictions that a link has kept. Call this before the lesson runs. */
+  resume(lesson: Lesson, predictions: PredictionsByStep, firstStep: number): void {
     this.#restored = this.predictions.restore(lesson, predictions, firstStep);
+  }
+
+  /** Makes a question whose answer has been shown start without choices and votes, when its step is repeated. */
+  askAgain(): void {
+    this.predictions.askAgain();
+    this.votes.askAgain();
   }
 
   /** Records a lesson event and any derived events (predictions, votes, summary). Returns all that were recorded. */
@@ -41,7 +46,7 @@ export class LessonTranscript {
       ...this.predictions.follow(event),
       ...this.votes.follow(event),
       ...(event.type === 'end' && event.outcome.type === 'done' ? this.#summary() : []),
-      event,
+      event.type === 'lesson' && this.events.length > 0 ? { ...event, isContinued: true } : event,
       ...(event.type === 'lesson' ? this.#restored : []),
     ].map((one) => ({ at, ...one }));
     this.events.push(...added);

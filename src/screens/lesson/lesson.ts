@@ -10,7 +10,13 @@ import type { LessonScene } from './lesson-scene.ts';
 /** How the cluster of a lesson is started. */
 export type LessonSettings = Pick<
   ClusterOptions,
-  'engine' | 'nodes' | 'preVote' | 'checkQuorum' | LessonOption | 'speed' | 'heartbeatMs'
+  | 'engine'
+  | 'nodes'
+  | 'preVote'
+  | 'checkQuorum'
+  | Exclude<LessonOption, 'fixedSeeds'>
+  | 'speed'
+  | 'heartbeatMs'
 >;
 
 export const tracks = ['core', 'advanced'] as const;
@@ -47,6 +53,11 @@ export interface Lesson {
 export function needsRedis({ settings, steps }: Pick<Lesson, 'settings' | 'steps'>): boolean {
   const all = [settings, ...steps.map(({ newCluster }) => newCluster)];
   return all.some((each) => each?.engine === 'sentinel');
+}
+
+/** Sorts lessons as the page lists them: by track, and those without one last. */
+export function inListOrder(lessons: readonly Lesson[]): Lesson[] {
+  return [...tracks, null].flatMap((track) => lessons.filter((one) => one.track === track));
 }
 
 export interface Step {

@@ -1,6 +1,6 @@
 /**
- * Tracks the student's predictions in one lesson. A choice can be changed until its step runs, and only the first run
- * of each step counts towards the score.
+ * Tracks the student's predictions in one lesson. A choice can be changed until its step runs, and the one that
+ * stands when the answer is first shown counts towards the score.
  */
 
 import type { Lesson } from './lesson.ts';
@@ -11,10 +11,13 @@ export type PredictionsByStep = Readonly<Record<number, number>>;
 
 export class Predictions {
   readonly #counted = new Map<number, number>();
-  /** The steps whose answer the student has seen. */
-  readonly #revealed = new Set<number>();
+  /** The latest choice in each step, which the step shows again after Back or a restore. */
+  readonly #chosen = new Map<number, number>();
+  /** The steps whose answer the student may have seen, so that a new choice no longer counts. */
+  readonly #settled = new Set<number>();
+  /** The steps whose prediction has been marked as right or wrong. */
+  readonly #marked = new Set<number>();
   #step: LessonEventOf<'step'> | null = null;
-  #chosen: number | null = null;
   #isOpen = false;
 
   /** True while the student can still pick or change a prediction for the current step. */
@@ -24,7 +27,12 @@ export class Predictions {
 
   /** The student's choice in the current step, whether or not it counts towards the score. */
   get chosen(): number | null {
-    return this.#chosen;
+    return this.#chosen.get(this.#step?.number ?? 0) ?? null;
+  }
+
+  /** The choice that counts towards the score in the current step. */
+  get scored(): number | null {
+    return this.#counted.get(this.#step?.number ?? 0) ?? null;
   }
 
   get counted(): PredictionsByStep {
@@ -34,7 +42,7 @@ export class Predictions {
   /** Selects a choice. Returns false if the step has no such choice or has already run. */
   choose(choice: number): boolean {
     if (!this.#isOpen || this.#step?.choices[choice] === undefined) return false;
-    this.#chosen = choice;
+    this.#chosen.set(this.#step.number, choice);
     return true;
   }
 
@@ -42,10 +50,15 @@ export class Predictions {
   commit(): boolean {
     if (!this.#isOpen || !this.#step) return false;
     this.#isOpen = false;
-    const { number } = this.#step;
-    const isFirst = !this.#counted.has(number) && !this.#revealed.has(number);
-    if (isFirst && this.#chosen !== null) this.#counted.set(number, this.#chosen);
+    const [{ number }, { chosen }] = [this.#step, this];
+    if (chosen !== null && !this.#settled.has(number)) this.#counted.set(number, chosen);
     return true;
+  }
+
+  /** Clears the choice in the current step, if its answer has been shown. */
+  askAgain(): void {
+    const number = this.#step?.number ?? 0;
+    if (this.#marked.has(number)) this.#chosen.delete(number);
   }
 
   /**
@@ -54,9 +67,6 @@ export class Predictions {
    */
   follow(event: LessonEvent): readonly LessonEvent[] {
     if (event.type === 'step') {
-      // A step that starts again before its answer was shown keeps the choice.
-      if (event.number !== this.#step?.number || this.#revealed.has(event.number))
-        this.#chosen = null;
       this.#step = event;
       this.#isOpen = event.choices.length > 0;
     } else if (event.type === 'newCluster' || event.type === 'end') this.#isOpen = false;
@@ -71,17 +81,20 @@ export class Predictions {
    */
   restore({ steps }: Lesson, earlier: PredictionsByStep, firstStep: number): LessonEvent[] {
     return steps.flatMap((step, at) => {
-      const choice = earlier[at + 1];
+      const [number, choice] = [at + 1, earlier[at + 1]];
       if (choice === undefined || step.choices[choice] === undefined) return [];
-      this.#counted.set(at + 1, choice);
-      return at + 1 < firstStep ? this.#reveal(at + 1, step) : [];
+      this.#counted.set(number, choice);
+      this.#chosen.set(number, choice);
+      this.#settled.add(number);
+      return number < firstStep ? this.#reveal(number, step) : [];
     });
   }
 
   #reveal(number: number, { question, choices, correct, rebuttals }: AskedStep): LessonEvent[] {
     const choice = this.#counted.get(number);
-    const isFirst = !this.#revealed.has(number);
-    this.#revealed.add(number);
+    const isFirst = !this.#marked.has(number);
+    this.#marked.add(number);
+    this.#settled.add(number);
     if (choice === undefined || !isFirst) return [];
     const isRight = correct === null ? null : choice === correct;
     const chosen = { choice, text: choices[choice] ?? '', rebuttal: rebuttals[choice] ?? '' };

@@ -10,8 +10,11 @@ import { proseBlocks } from './prose.ts';
 export function renderLessonReport(events: readonly TimedLessonEvent[]): string {
   const blocks: MarkdownBlock[] = [];
   let place: Place = { step: null, predictions: [] };
-  for (const event of events) {
-    if (event.type === 'lesson') place = { step: null, predictions: [] };
+  const isContinuation = (event?: TimedLessonEvent) =>
+    event?.type === 'lesson' && event.isContinued;
+  for (const [at, event] of events.entries()) {
+    if (event.type === 'end' && isContinuation(events[at + 1])) continue;
+    if (event.type === 'lesson' && !event.isContinued) place = { step: null, predictions: [] };
     if (event.type === 'step') place.step = event;
     place.predictions.push(...[event].filter((one) => one.type === 'predicted'));
     const added = blocksOf(event, place);
@@ -32,6 +35,8 @@ interface Place {
 function blocksOf(event: TimedLessonEvent, { step, predictions }: Place): readonly MarkdownBlock[] {
   switch (event.type) {
     case 'lesson':
+      if (event.isContinued)
+        return [paragraph(`The lesson was left, and continued at ${event.at}.`)];
       return opening(event, event.at);
     case 'step':
       return stepBlocks(event);

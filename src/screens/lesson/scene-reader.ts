@@ -28,6 +28,11 @@ export class SceneReader {
     this.#signal = signal;
   }
 
+  /** Adds the view to `past`, without asking the nodes for their logs and keys. */
+  glance(): void {
+    this.past = pastAfter(this.past, this.cluster.view(), () => undefined);
+  }
+
   /** @throws {LetoError} LETO_LESSON_FAILED when a guarantee of Raft is violated */
   async read(replies: readonly string[]): Promise<LessonScene> {
     this.#signal.throwIfAborted();

@@ -195,7 +195,8 @@ export class StepRun {
   }
 
   /** The picture keeps the row of a removed node, and only the lesson still knows that node's last log. */
-  #followRemovals({ view }: LessonScene): void {
+  #followRemovals(): void {
+    const view = this.#reader.cluster.view();
     if (this.#direction && view.nodes.length < this.#nodeCount)
       this.#ui.direct?.({ ...this.#direction, moment: null, past: this.#reader.past });
     this.#nodeCount = view.nodes.length;
@@ -243,7 +244,7 @@ export class StepRun {
       const hasActed = await this.#followStudent();
       if (this.#reader.detour.stopsStep) return this.#abandon();
       const scene = await this.#read();
-      this.#followRemovals(scene);
+      this.#followRemovals();
       const spoiled = this.#whySpoiled(scene);
       if (this.#isComplete(scene) && this.#mayEnd()) return this.#complete(scene);
       if (spoiled || this.#spoiled) this.#suspend(spoiled);
@@ -421,6 +422,9 @@ export class StepRun {
       !this.#ui.pausesAfterSteps ||
       (isFrame && this.#requested === 'go');
     const onWait = async () => {
+      // A real node leaves while `remove` waits, and takes its last entries with it.
+      this.#reader.glance();
+      this.#followRemovals();
       if (await this.#followStudent()) this.#suspend(this.#whySpoiled(await this.#read()));
       if (this.#reader.detour.stopsStep)
         throw new LetoError('LETO_TIMED_OUT', 'the step was interrupted');

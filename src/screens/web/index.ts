@@ -4,4 +4,5 @@ export { baseUrlName, manualUrlName } from './lessons-id.ts';
 export { liveReport, recordingBytesMax } from './live-report.ts';
 export type { PageBackend } from './page-connection.ts';
 export { dataTagOf, documentOf, type PageDocument, pageDocument, pageParts } from './page-html.ts';
+export { rehearse } from './rehearsal.ts';
 export { WebServer } from './web-server.ts';

@@ -80,6 +80,20 @@ for (const [name, commands] of [
   });
 }
 
+for (const expected of ['no reply', 'UNCERTAIN', 'ERR']) {
+  test(`a write whose node dies has no reply, which \`reply: ${expected}\` accepts`, async ({
+    signal,
+  }) => {
+    const steps = [
+      ['do: n1> set a 1', 'late reply: OK', 'until: `SET a 1` is in the log of n1'],
+      ['do: kill n1', `reply: ${expected}`, 'answer: Lost.'],
+    ].map((items) => `## S\n\nDo.\n\n- ${items.join('\n- ')}\n`);
+    const lesson = parseLesson(`# T\n\nT.\n\n- version: 6\n\n${steps.join('\n')}`, 't.md', 't');
+    const { evidence } = await runLessonAsClass(lesson, signal);
+    assert.deepEqual(evidence, ['the connection was lost, with no reply']);
+  });
+}
+
 function danglingPointers({ view, direction }: { view: ClusterView; direction: Direction }) {
   // A lesson step can point at parts of its picture. If the target does not exist, the picture omits the pointer's
   // label, which is how this finds such pointers.

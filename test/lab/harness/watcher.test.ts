@@ -249,7 +249,7 @@ test("the lab shows each client's request with its outcome", () => {
     'n3 GET x, refused: not leader',
   ]);
   const lostRead = 'n1 GET x, refused: connection lost';
-  assert.deepEqual(shown(...pending, kill('n1')), ['n1 SET x 1, uncertain: UNCERTAIN', lostRead]);
+  assert.deepEqual(shown(...pending, kill('n1')), ['n1 SET x 1, uncertain: no reply', lostRead]);
   assert.deepEqual(shown(...pending, kill('n1'), slipping(timeoutAt('n2'), { serves: ['c1'] })), [
     lostRead,
     'n1 SET x 1, done: OK from n2',

@@ -1,4 +1,4 @@
-/** Runs all lessons with --auto on real clusters, and some with a simulated student. */
+/** Runs all lessons on real clusters, compares their pictures with the simulated ones, and tests the `lesson` command. */
 
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
@@ -7,16 +7,25 @@ import { describe, test } from 'node:test';
 import type { Status } from '../../../src/core/control/index.ts';
 import { isOnPath } from '../../../src/node/platform/index.ts';
 import { readLessons } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
-import { needsRedis, type TimedLessonEvent } from '../../../src/screens/lesson/index.ts';
+import {
+  type Lesson,
+  needsRedis,
+  renderLessonReport,
+  type TimedLessonEvent,
+} from '../../../src/screens/lesson/index.ts';
+import { setVariable } from '../../engines/cluster/fakes.ts';
 import { shortPause } from '../../helpers/load.ts';
 import { holdPort, reservePorts } from '../../helpers/ports.ts';
 import { Program } from '../../helpers/program.ts';
-import { fileScope } from '../../helpers/resources.ts';
+import { fileScope, temporaryFolder } from '../../helpers/resources.ts';
 import { retryUntil } from '../../helpers/retries.ts';
 import { missing } from '../../helpers/tools.ts';
 import { fixtureText } from '../releases/format-fixtures.ts';
+import { compareClusters } from './lesson-pictures.ts';
 
-const program = Program.create(fileScope());
+const scope = fileScope();
+const program = Program.create(scope);
+setVariable(scope, 'LETO_CLUSTER_HOME', temporaryFolder(scope));
 const lessons = readLessons();
 
 function eventsIn(stdout: string): TimedLessonEvent[] {
@@ -31,17 +40,16 @@ function earlySteps(notes: readonly TimedLessonEvent[]): string[] {
   return notes.flatMap((note) => (note.type === 'step' && note.isComplete ? note.title : []));
 }
 
-/**
- * Runs a lesson to its end with --auto. The lesson controls time, so a busy machine does not affect
- * the result.
- */
-async function runToEnd(name: string, file: string): Promise<TimedLessonEvent[]> {
-  const flags = ['--auto', '--json', '--report', file, '--name', name];
-  const { code, stdout, stderr } = await program.run('lesson', name, ...flags);
-  assert.equal(code, 0, stderr + stdout);
-  const notes = eventsIn(stdout);
+/** Checks that a lesson ran to its end, and that its report lists what was observed in each step. */
+function assertFinished({ steps }: Lesson, notes: readonly TimedLessonEvent[], markdown: string) {
   assert.deepEqual(earlySteps(notes), [], 'complete before anything was done');
-  return notes;
+  const evidence = notes.flatMap((note) => (note.type === 'evidence' ? [note.text] : []));
+  assert.equal(evidence.length, steps.filter(({ answer }) => answer !== '').length);
+  const end = notes.at(-1);
+  assert.ok(end?.type === 'end' && end.outcome.type === 'done', JSON.stringify(end));
+  const report = markdown.replace(/\\(.)/g, '$1').replaceAll('&lt;', '<');
+  for (const text of evidence.filter(Boolean))
+    assert.ok(report.includes(`**Evidence:** ${text}.`), text);
 }
 
 function startLesson(...words: readonly string[]) {
@@ -58,22 +66,29 @@ function startLesson(...words: readonly string[]) {
   return { child, closed: program.ended(child), says, output: () => stdout };
 }
 
-describe('lessons run with the `lesson` command', { concurrency: 2 }, () => {
-  for (const lesson of lessons) {
-    const { name, steps } = lesson;
+describe('lessons on real clusters', { concurrency: 2 }, () => {
+  for (const lesson of lessons.filter((one) => needsRedis(one) || one.name === 'election')) {
+    const { name } = lesson;
     const skip = needsRedis(lesson) && missing('redis-server');
     test(`the ${name} lesson runs unattended to its end, and its report lists each step's observed result`, {
       skip,
     }, async () => {
       const file = join(program.home, `${name}.md`);
-      const notes = await runToEnd(name, file);
-      const evidence = notes.flatMap((note) => (note.type === 'evidence' ? [note.text] : []));
-      assert.equal(evidence.length, steps.filter(({ answer }) => answer !== '').length);
-      const end = notes.at(-1);
-      assert.ok(end?.type === 'end' && end.outcome.type === 'done');
-      const report = (await readFile(file, 'utf8')).replace(/\\(.)/g, '$1').replaceAll('&lt;', '<');
-      for (const text of evidence.filter(Boolean))
-        assert.ok(report.includes(`**Evidence:** ${text}.`), text);
+      const flags = ['--auto', '--json', '--report', file, '--name', name];
+      const { code, stdout, stderr } = await program.run('lesson', name, ...flags);
+      assert.equal(code, 0, stderr + stdout);
+      assertFinished(lesson, eventsIn(stdout), await readFile(file, 'utf8'));
+    });
+  }
+
+  for (const lesson of lessons.filter((one) => !needsRedis(one))) {
+    test(`each step of the ${lesson.name} lesson has the same picture on a real and on a simulated cluster`, async (t) => {
+      const { events, places, simulatedPlaces, differences } = await compareClusters(t, lesson);
+      assertFinished(lesson, events, renderLessonReport(events));
+      assert.deepEqual(places, simulatedPlaces);
+      assert.equal(new Set(places.map((place) => place.split(' ')[0])).size, lesson.steps.length);
+      for (const { place, real, simulated } of differences)
+        assert.deepEqual({ place, picture: real }, { place, picture: simulated });
     });
   }
 });

@@ -19,6 +19,19 @@ function folderWith(parent: string, name: string, files: Readonly<Record<string,
   return folder;
 }
 
+function lessonWith(...items: readonly string[]): string {
+  return `# T\n\nT.\n\n- version: 6\n\n## S\n\nDo.\n\n${items.map((item) => `- ${item}\n`).join('')}`;
+}
+
+test('--lesson only warns of a step that waits for the student to think of an action', async (t) => {
+  const program = programInProcess(t);
+  const folder = folderWith(program.home, 'own', { 'a.md': lessonWith('until: n3 is dead') });
+  const out = join(program.home, 'page.html');
+  const { code, stderr } = await program.run('world', '--lesson', folder, '--out', out);
+  assert.deepEqual([code, existsSync(out)], [0, true]);
+  assert.match(stderr, /warning: .*a\.md does not finish unless the student acts: step 1 of 1/);
+});
+
 test('--lesson adds custom lessons to the browser simulator, replacing built-in lessons of the same name', async (t) => {
   const program = programInProcess(t);
   const files = { '10-Last One.md': quizText, '9-first.md': quizText, 'election.md': quizText };
@@ -58,6 +71,14 @@ test('`leto-cluster world` explains why a --lesson or --base-url is invalid, and
       '--lesson',
       folderWith(program.home, 'twins', { '1-a.md': quizText, 'A.md': quizText }),
       /both be the/,
+    ],
+    [
+      '--lesson',
+      folderWith(program.home, 'unplayable', {
+        'a.md': lessonWith('do: record run.jsonl', 'until: there is a leader'),
+        'b.md': lessonWith('do: kill n2', 'until: n3 is dead'),
+      }),
+      /a\.md cannot run on a page: step 1 of 1: .*recording.*b\.md cannot run .*n3 is dead/s,
     ],
     ['--lesson', folderWith(program.home, 'empty', {}), /has no lesson/],
     ['--lesson', join(program.home, 'missing'), /can't read/],

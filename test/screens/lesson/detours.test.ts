@@ -5,7 +5,11 @@ import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import type { ClusterView } from '../../../src/core/control/index.ts';
 import { DetourWatcher } from '../../../src/screens/lesson/detour-watcher.ts';
-import type { LessonCard, LessonController } from '../../../src/screens/lesson/index.ts';
+import {
+  type LessonCard,
+  type LessonController,
+  renderLessonReport,
+} from '../../../src/screens/lesson/index.ts';
 import { momentOf } from '../../../src/screens/picture/index.ts';
 import { FakeCluster } from './fake-cluster.ts';
 import { backgroundWrite, openController, question, write } from './simulated-controller.ts';
@@ -74,6 +78,84 @@ test('a step that is repeated after its answer was shown starts without votes', 
   await offers('finish');
   controller.take({ type: 'ask', request: 'repeat' });
   assert.equal((await offers('see what happens')).choices[1]?.votes, null);
+});
+
+test('restoring a step after its answer keeps the tally and the choice, and the vote stays closed', async (t) => {
+  const { controller, press, offers, act } = open(t, write);
+  await offers('see what happens');
+  controller.take({ type: 'predict', choice: 0 });
+  controller.vote(voter, 1, 1);
+  press();
+  await offers('finish');
+  act('kill n3');
+  await cardWith(controller, (card) => card.detour);
+  controller.take({ type: 'ask', request: 'repeat' });
+  assert.deepEqual(marksOn(await offers('see what happens')), marks);
+  assert.throws(() => controller.vote(voter, 1, 0), /closed/);
+});
+
+test('Back leaves a vote closed, and Repeat then starts one that does not score', async (t) => {
+  const { controller, press, offers } = open(t, question, []);
+  await offers('see what happens');
+  controller.vote(voter, 1, 0);
+  press();
+  await offers('next: S');
+  press();
+  await offers('next');
+  controller.take({ type: 'ask', request: 'back' });
+  await offers('see what happens');
+  assert.equal(controller.viewerState(voter).card?.isOpen, false);
+  assert.throws(() => controller.vote(voter, 1, 1), /closed/);
+  controller.take({ type: 'ask', request: 'repeat' });
+  await cardWith(controller, () => controller.viewerState(voter).card?.isOpen);
+  controller.vote(voter, 1, 1);
+  press();
+  await offers('next: S');
+  const { verdict, scoreNote } = controller.viewerState(voter).card ?? {};
+  assert.deepEqual([verdict, scoreNote], ['You were right.', 'Only the first attempt is scored.']);
+});
+
+test('a choice that is changed after an interrupted step was restored is the one that scores', async (t) => {
+  const { controller, press, offers, act } = open(t, write);
+  await offers('see what happens');
+  controller.take({ type: 'predict', choice: 0 });
+  press();
+  await offers('finish the step');
+  act('kill n3');
+  await cardWith(controller, (card) => card.detour && card.phase === 'asking');
+  controller.take({ type: 'ask', request: 'repeat' });
+  await cardWith(controller, (card) => card.isOpen && !card.detour);
+  controller.take({ type: 'predict', choice: 1 });
+  press();
+  const { verdict, scoreNote } = await offers('finish');
+  assert.deepEqual([verdict, scoreNote], ['You were right.', undefined]);
+  press();
+  assert.equal((await offers('next lesson: election')).verdict, '1 of 1 prediction right');
+});
+
+test('after Leave and Continue, there is one report, with the steps from before', async (t) => {
+  const { controller, press, offers, events } = open(t, question, question);
+  await offers('see what happens');
+  controller.take({ type: 'predict', choice: 1 });
+  controller.vote(voter, 1, 1);
+  for (const next of ['next: S', 'see what happens']) {
+    press();
+    await offers(next);
+  }
+  controller.take({ type: 'leave' });
+  controller.take({ type: 'continue' });
+  await offers('see what happens');
+  for (const next of ['finish', 'next lesson: election']) {
+    press();
+    await offers(next);
+  }
+  const report = controller.state().report ?? '';
+  assert.match(
+    report,
+    /Step 1: S.*Yes: 1\n.*left, and continued.*Step 2: S.*1 of 1 prediction right/s,
+  );
+  assert.deepEqual(report.match(/^# .*|Not finished/gm), ['# basics']);
+  assert.equal(renderLessonReport(events), report, 'the file of --report');
 });
 
 test('going back and forth keeps the votes on both questions', async (t) => {

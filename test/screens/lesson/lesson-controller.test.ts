@@ -26,10 +26,10 @@ const lessons = ['first', 'second'].map((name) =>
   parseLesson(`# The ${name} one\n\nIt.\n\n${step}`, name, name),
 );
 
-function open(t: TestContext) {
+function open(t: TestContext, course = lessons) {
   const cluster = new FakeCluster();
   const passTime = mockTime(t, cluster);
-  const controller = new LessonController({ lessons, cluster, pace: null });
+  const controller = new LessonController({ lessons: course, cluster, pace: null });
   const shows = async (predicate: (state: ControllerState) => boolean) => {
     while (!predicate(controller.state())) await passTime();
   };
@@ -79,4 +79,20 @@ test('if the cluster fails to start, the lesson ends and shows the error', async
   controller.take({ type: 'begin', name: 'first' });
   await goKeyDoes('next lesson: The second one');
   assert.match(controller.state().card?.news[0]?.text ?? '', /^Not finished: .*no memory/);
+});
+
+test('the next lesson is the next in the list, which is grouped by track', async (t) => {
+  const mixed = Object.entries({ none: '', deep: 'advanced', one: 'core', two: 'core' }).map(
+    ([name, track]) =>
+      parseLesson(`# ${name}\n\nIt.\n\n${track && `- track: ${track}\n\n`}${step}`, name, name),
+  );
+  const { cluster, controller, goKeyDoes } = open(t, mixed);
+  cluster.renew = () => Promise.reject(new Error('each lesson ends at once'));
+  controller.take({ type: 'begin', name: 'one' });
+  for (const next of ['two', 'deep', 'none']) {
+    await goKeyDoes(`next lesson: ${next}`);
+    controller.take({ type: 'ask', request: 'go' });
+  }
+  await goKeyDoes('end');
+  assert.equal(controller.state().current, 'none');
 });

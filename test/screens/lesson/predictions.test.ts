@@ -69,7 +69,8 @@ test("answering a lesson's question again after the result is shown does not cha
   controller.take({ type: 'ask', request: 'repeat' });
   await shows(1, 'asking');
   controller.take({ type: 'predict', choice: 1 });
-  assert.equal((await go(1, 'answered')).verdict, 'You were right.');
+  const { verdict, scoreNote } = await go(1, 'answered');
+  assert.deepEqual([verdict, scoreNote], ['You were right.', 'Only the first attempt is scored.']);
   await go(2, 'asking');
   controller.take({ type: 'predict', choice: 0 });
   assert.equal((await go(2, 'answered')).verdict, null);
@@ -91,6 +92,15 @@ test("resuming a lesson restores the student's quiz answers, except those that r
   assert.deepEqual(controller.state().predictions, { 1: 1 });
   await go(2, 'answered');
   assert.equal((await go(2, 'ended')).verdict, '1 of 1 prediction right');
+});
+
+test('a question that is resumed from a link shows the prediction that will be scored', async (t) => {
+  const { controller, shows, go } = open(t);
+  controller.take({ type: 'begin', name: 'quiz', predictions: { 1: 0 } });
+  assert.equal((await shows(1, 'asking')).choices[0]?.isChosen, true);
+  controller.take({ type: 'predict', choice: 1 });
+  assert.equal((await go(1, 'answered')).scoreNote, 'Only the first attempt is scored.');
+  assert.deepEqual(controller.state().predictions, { 1: 0 });
 });
 
 test("students see neither a quiz question's answer nor the class's vote counts while voting is open", async (t) => {

@@ -10,6 +10,7 @@ import {
   LessonController,
   parseLesson,
   type StudentAction,
+  type TimedLessonEvent,
   workshop,
 } from '../../../src/screens/lesson/index.ts';
 import { SimulatedLessonCluster } from '../../../src/screens/web/page/lesson/lesson-cluster.ts';
@@ -74,7 +75,12 @@ export function controllerWith(t: TestContext, lessons: readonly Lesson[]) {
     untilChange: () => turn(),
     takeStudentActions: () => typed.splice(0),
   });
-  const controller = endWithTest(t, new LessonController({ lessons, cluster, pace: null }));
+  const events: TimedLessonEvent[] = [];
+  const onEvent = (event: TimedLessonEvent) => events.push(event);
+  const controller = endWithTest(
+    t,
+    new LessonController({ lessons, cluster, pace: null, onEvent }),
+  );
   const act = (verb: string) => {
     world.act(parseVerbLine(verb));
     typed.push({ command: `leto-cluster ${verb}`, reply: null });
@@ -83,5 +89,5 @@ export function controllerWith(t: TestContext, lessons: readonly Lesson[]) {
     world.request(node, line);
     typed.push({ command: `${node}> ${line}`, reply: null });
   };
-  return { controller, act, send, typed, view: () => world.view };
+  return { controller, act, send, typed, events, view: () => world.view };
 }

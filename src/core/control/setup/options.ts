@@ -89,6 +89,8 @@ export interface ClusterOptions {
   readonly trustClocks?: boolean;
   /** @internal For lessons: with false, n1 waits for its election timer like the other nodes of a new cluster. */
   readonly firstLeader?: boolean;
+  /** @internal For lessons: the nodes draw the same election timeouts in every run. */
+  readonly fixedSeeds?: boolean;
   readonly maxMemoryBytes?: number;
   /** Virtual milliseconds per real one: 0, or from 0.01 to 1. */
   readonly speed?: number;
@@ -153,6 +155,7 @@ const allDefaults = {
   logTail: true,
   trustClocks: false,
   firstLeader: true,
+  fixedSeeds: false,
 };
 
 /**
@@ -198,6 +201,7 @@ export function planCluster(options: ClusterOptions) {
     logTail: checkOneOf('log-tail', all.logTail, [true, false]),
     trustClocks: checkOneOf('trust-clocks', all.trustClocks, [true, false]),
     firstLeader: checkOneOf('first-leader', all.firstLeader, [true, false]),
+    fixedSeeds: checkOneOf('fixed-seeds', all.fixedSeeds, [true, false]),
     maxMemoryBytes: checkWholeNumber('max memory', all.maxMemoryBytes, 1, 2 ** 50),
     speed: all.speed,
     password: all.password === false ? null : all.password,
@@ -336,8 +340,9 @@ function checkNoOverlap(
   throw badOption(`${name} ports from ${first} and ${other} ports from ${otherFirst} overlap`);
 }
 
-/** @internal The options that only a lesson file can set. */
-export type LessonOption = 'oneEntryPerMessage' | 'logTail' | 'trustClocks' | 'firstLeader';
+/** @internal The options that only a lesson can set. */
+export type LessonOption =
+  'oneEntryPerMessage' | 'logTail' | 'trustClocks' | 'firstLeader' | 'fixedSeeds';
 
 /**
  * Rejects unknown option names, so that a misspelt option is not silently ignored.

@@ -54,7 +54,7 @@ export interface StoreSample {
 export function withConnectionsLost({ notes }: RequestSample): RequestSample {
   const lose = (note: RequestNote): RequestNote =>
     note.isWrite
-      ? { ...note, state: 'uncertain', reply: 'UNCERTAIN' }
+      ? { ...note, state: 'uncertain', reply: 'no reply' }
       : { ...note, state: 'refused', reply: 'connection lost' };
   return {
     notes: notes.map((note) => (note.state === 'waiting' ? lose(note) : note)),

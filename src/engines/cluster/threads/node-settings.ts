@@ -10,7 +10,7 @@ export const loopback = '127.0.0.1';
 
 const seedMax = 2 ** 48 - 1;
 /** In a lesson without a first leader, a class watches the first timers. From this seed on, none is over at once. */
-const leaderlessSeed = 151;
+const lessonSeed = 151;
 
 /** All nodes of a cluster run in this process, so no other process needs to know their secret. */
 const secret = randomBytes(32).toString('hex');
@@ -40,7 +40,7 @@ export function toNodeSettings(
     // No other user can alter a loopback connection, and a MAC on each frame would make writes a fifth more expensive.
     skipsSeals: true,
     keepsData: plan.dataDir !== null,
-    prngSeed: plan.firstLeader ? randomInt(seedMax) : leaderlessSeed * (at + 1),
+    prngSeed: plan.fixedSeeds ? lessonSeed * (at + 1) : randomInt(seedMax),
     dataDir,
   };
 }

@@ -47,7 +47,7 @@ export class ClientNotes {
     for (const [client, asked] of this.#open) {
       if (asked.node !== id || asked.note.state !== 'waiting') continue;
       const note = asked.note.isWrite
-        ? this.#answer(asked, 'uncertain', 'UNCERTAIN')
+        ? this.#answer(asked, 'uncertain', 'no reply')
         : this.#answer(asked, 'refused', 'connection lost');
       this.#open.set(client, { node: id, note });
     }
@@ -57,7 +57,7 @@ export class ClientNotes {
     const asked = this.#open.get(client);
     this.#open.delete(client);
     if (asked?.note.state !== 'waiting') return;
-    if (asked.note.isWrite) this.#answer(asked, 'uncertain', 'UNCERTAIN');
+    if (asked.note.isWrite) this.#answer(asked, 'uncertain', 'no reply');
     else this.#answer(asked, 'refused', 'no answer');
   }
 

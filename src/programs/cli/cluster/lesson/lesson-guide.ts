@@ -86,7 +86,11 @@ function toGuideText(card: LessonCard, page: number, isDirected: boolean): Guide
     (text): GuideParagraph => ({ prefix: '= ', spans: [{ text, tone: 'quiet' }] }),
   );
   const judged = verdict === null ? [] : [{ spans: toSpans(verdict, 'strong') }];
-  const answer = [...(isDirected ? recapOf(card) : asked), ...toParagraphs(card.answer)];
+  const answer = [
+    ...(isDirected ? recapOf(card) : asked),
+    ...toParagraphs(card.answer),
+    ...toParagraphs(card.scoreNote ?? '', 'quiet'),
+  ];
   const parts =
     phase === 'answered'
       ? { paragraphs: answer, pinned: [], evidence, rebuttals: otherRebuttals(card) }

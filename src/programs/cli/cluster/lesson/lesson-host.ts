@@ -163,12 +163,15 @@ export class LessonHost implements ClusterHandle {
 
   async #start(settings: LessonSettings): Promise<LocalCluster> {
     const { name, port, usesFixedPorts } = this.#options;
-    if (port !== undefined) return startLocalCluster({ name, port, ...settings });
+    // Back and Repeat replay the lesson on a new cluster, which must elect the same leaders as the one before.
+    const start = (port: number) =>
+      startLocalCluster({ name, port, ...settings, fixedSeeds: true });
+    if (port !== undefined) return start(port);
     try {
-      return await startLocalCluster({ name, port: usesFixedPorts ? fixedPort : 0, ...settings });
+      return await start(usesFixedPorts ? fixedPort : 0);
     } catch (error) {
       if (!usesFixedPorts || toErrorData(error).code !== 'LETO_PORT_TAKEN') throw error;
-      return startLocalCluster({ name, port: 0, ...settings });
+      return start(0);
     }
   }
 

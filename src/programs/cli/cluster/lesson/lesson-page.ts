@@ -34,8 +34,8 @@ export const endIntervalMs = 100;
  */
 export async function teachOnPage(teaching: PageTeaching): Promise<LessonOutcome> {
   const { lesson, later, host, shutdown, flags, pace, onEvent } = teaching;
-  const own = readLessons();
-  const lessons = own.some(({ name }) => name === lesson.name) ? own : [...own, lesson];
+  // A teacher's file takes the place of the built-in lesson of the same name.
+  const lessons = [...new Map([...readLessons(), lesson].map((one) => [one.name, one])).values()];
   const cluster = toLessonCluster(host, shutdown.signal);
   const controller = new LessonController({ lessons, cluster, pace, onEvent });
   const page = await startPage(flags, {

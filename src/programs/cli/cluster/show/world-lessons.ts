@@ -4,7 +4,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { badOption, LetoError } from '../../../../core/base/index.ts';
 import { codeOrMessageOf } from '../../../../node/platform/index.ts';
-import { needsRedis } from '../../../../screens/lesson/index.ts';
+import { type Lesson, needsRedis } from '../../../../screens/lesson/index.ts';
 import { printError } from '../../shell/output.ts';
 import { findLesson, readLessonText, readWorldLessonTexts } from '../lesson/lesson-files.ts';
 import { reportOwnError } from '../own-command.ts';
@@ -23,13 +23,13 @@ interface OwnLesson {
  * lesson named like a built-in one replaces it in place. Errors are reported for all files.
  * @throws {LetoError} LETO_BAD_OPTION, LETO_FILE_UNREADABLE
  */
-export function worldLessons(paths: readonly string[]): Readonly<Record<string, string>> {
+export async function worldLessons(paths: readonly string[]): Promise<Record<string, string>> {
   const named = paths.flatMap(filesAt).map((file) => [resolve(file), file] as const);
   const files = [...new Map(named).values()];
   if (files.length > ownLessonsMax) {
     throw badOption(`--lesson names ${files.length} files; a page takes up to ${ownLessonsMax}`);
   }
-  const own = readAll(files);
+  const own = await readAll(files);
   checkNames(own);
   const builtIn = readWorldLessonTexts();
   const isNew = ({ name }: OwnLesson) => !Object.hasOwn(builtIn, name);
@@ -55,32 +55,28 @@ function filesAt(path: string): readonly string[] {
   return files.sort(compare).map((name) => join(path, name));
 }
 
-function readAll(files: readonly string[]): readonly OwnLesson[] {
+async function readAll(files: readonly string[]): Promise<readonly OwnLesson[]> {
   const errors: LetoError[] = [];
-  const lessons = files.flatMap((file) => {
+  const lessons: OwnLesson[] = [];
+  for (const file of files) {
     try {
-      return [readOwnLesson(file)];
+      lessons.push(await readOwnLesson(file));
     } catch (error) {
       if (!(error instanceof LetoError)) throw error;
       errors.push(error);
-      return [];
     }
-  });
+  }
   const last = errors.pop();
   for (const error of errors) reportOwnError(error);
   if (last) throw last;
   return lessons;
 }
 
-function readOwnLesson(file: string): OwnLesson {
+async function readOwnLesson(file: string): Promise<OwnLesson> {
   const text = readLessonText(file);
   // Make a bare file name absolute, or `findLesson` would take it for the name of a built-in lesson.
   const lesson = findLesson(file.includes('.') ? file : resolve(file));
-  if (needsRedis(lesson)) {
-    throw badOption(
-      `${file} needs a real Redis, which a page does not have; give it with leto-cluster lesson`,
-    );
-  }
+  await checkRuns(lesson, file);
   // Turn the name into a slug: it appears in links, which break in email if they have spaces or punctuation.
   const words = lesson.name
     .normalize()
@@ -88,6 +84,20 @@ function readOwnLesson(file: string): OwnLesson {
     .match(/[\p{L}\p{M}\p{N}]+/gu);
   if (!words) throw badOption(`the name of ${file} needs a letter or a digit; rename the file`);
   return { file, name: words.join('-'), text };
+}
+
+async function checkRuns(lesson: Lesson, file: string): Promise<void> {
+  if (needsRedis(lesson)) {
+    throw badOption(
+      `${file} needs a real Redis, which a page does not have; give it with leto-cluster lesson`,
+    );
+  }
+  // Loaded on demand: most subcommands do not need the web UI.
+  const { rehearse } = await import('../../../../screens/web/index.ts');
+  const stall = await rehearse(lesson);
+  if (!stall) return;
+  if (!stall.mayNeedStudent) throw badOption(`${file} cannot run on a page: ${stall.why}`);
+  printError(`warning: ${file} does not finish unless the student acts: ${stall.why}`);
 }
 
 function checkNames(lessons: readonly OwnLesson[]): void {

@@ -38,7 +38,7 @@ async function showWorld(flags: WorldFlags, command: Command): Promise<void> {
   const { challengesDocument, challengesFile, isChallengesDocument } = await import(
     '../../../../lab/page/index.ts'
   );
-  const lessons = worldLessons(lesson);
+  const lessons = await worldLessons(lesson);
   const challenges = challengesDocument(baseUrl && urlBeside(baseUrl, challengesFile));
   const options = globalOptionsOf(command);
   if (out === undefined) {

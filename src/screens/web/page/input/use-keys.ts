@@ -60,15 +60,32 @@ export function freeKeysAfterClicks(): void {
     const isPressed = element?.matches(clickable) ?? false;
     if (isClicking && isPressed) (element as HTMLElement | SVGElement).blur();
   };
-  addEventListener('keydown', () => {
+  const follow = (event: KeyboardEvent) => {
+    if (event.key.startsWith('Page') || (isClicking && event.key !== 'Tab')) takeFromMenu(event);
     isClicking = false;
-  });
+  };
+  addEventListener('keydown', follow, { capture: true });
   addEventListener('pointerdown', () => {
     isClicking = true;
   });
-  // A click only opens a <select>, so blur it on `change` instead.
+  // A click only opens a <select>, so blur it on `change` instead, or at the next key.
   addEventListener('click', ({ target }) => {
     if (!(target instanceof HTMLSelectElement)) free();
   });
   addEventListener('change', free);
+}
+
+/**
+ * A <select> that was closed without a choice keeps the focus, and no event says so. It would take a remote's keys for
+ * a new choice, so they go to the page instead. While its list is open, the page gets no keys at all.
+ */
+function takeFromMenu(event: KeyboardEvent): void {
+  const { target, key, ctrlKey, metaKey, altKey } = event;
+  if (!(target instanceof HTMLSelectElement) || ctrlKey || metaKey || altKey) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+  target.blur();
+  document.body.dispatchEvent(
+    new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }),
+  );
 }

@@ -1,6 +1,6 @@
 /** Gives a lesson access to a simulated cluster, as programs/cli/cluster/lesson/lesson-cluster.ts does to a real one. */
 
-import { toUtf8 } from '../../../../core/base/index.ts';
+import { type Reply, toUtf8 } from '../../../../core/base/index.ts';
 import {
   type ClusterView,
   type Intent,
@@ -8,12 +8,13 @@ import {
   type NodeId,
 } from '../../../../core/control/index.ts';
 import { createWorld, passStoppedTime, type World } from '../../../../engines/world/index.ts';
-import type {
-  LessonCluster,
-  LessonSettings,
-  NodeContents,
-  SentCommands,
-  StudentAction,
+import {
+  type LessonCluster,
+  type LessonSettings,
+  type NodeContents,
+  noReply,
+  type SentCommands,
+  type StudentAction,
 } from '../../../lesson/index.ts';
 import { replyLines } from '../../../picture/index.ts';
 import { requestAll } from '../sources/world-client.ts';
@@ -37,14 +38,14 @@ const electionMs = 1000;
 
 export class SimulatedLessonCluster implements LessonCluster {
   readonly #place: LessonPlace;
+  readonly #otherSeed: number | undefined;
   /** Commands in flight. Each key polls for the replies, and its value resolves the caller's promise with them. */
-  readonly #waiting = new Map<
-    ReturnType<typeof requestAll>,
-    (replies: readonly string[]) => void
-  >();
+  readonly #waiting = new Map<ReturnType<typeof requestAll>, (replies: readonly Reply[]) => void>();
 
-  constructor(place: LessonPlace) {
+  /** `otherSeed` gives another run than the one that everyone sees. */
+  constructor(place: LessonPlace, otherSeed?: number) {
     this.#place = place;
+    this.#otherSeed = otherSeed;
   }
 
   view(): ClusterView {
@@ -73,8 +74,14 @@ export class SimulatedLessonCluster implements LessonCluster {
 
   sendCommands(node: NodeId, commands: readonly (readonly string[])[]): SentCommands {
     const sent = commands.map((words) => words.map(toUtf8));
+    const world = this.#place.world();
+    const isDead = () => world.view.nodes.some(({ id, state }) => id === node && state === 'dead');
+    const wasDead = isDead();
+    // The simulation puts an error in the place of each reply that a node's death has prevented.
+    const textOf = (reply: Reply) =>
+      reply.type === 'error' && isDead() && !wasDead ? noReply : replyLines(reply).join('\n');
     const replies = new Promise<readonly string[]>((resolve) => {
-      this.#waiting.set(requestAll(this.#place.world(), node, sent), resolve);
+      this.#waiting.set(requestAll(world, node, sent), (all) => resolve(all.map(textOf)));
     });
     this.#deliverReplies();
     return { arrived: Promise.resolve(), replies };
@@ -89,7 +96,7 @@ export class SimulatedLessonCluster implements LessonCluster {
       const replies = arrived();
       if (!replies) continue;
       this.#waiting.delete(arrived);
-      resolve(replies.map((reply) => replyLines(reply).join('\n')));
+      resolve(replies);
     }
   }
 
@@ -108,7 +115,10 @@ export class SimulatedLessonCluster implements LessonCluster {
     firstLeader = true,
     ...settings
   }: LessonSettings): Promise<void> {
-    const world = createWorld({ ...settings, seed: firstLeader ? seed : leaderlessSeed });
+    const world = createWorld({
+      ...settings,
+      seed: this.#otherSeed ?? (firstLeader ? seed : leaderlessSeed),
+    });
     this.#waiting.clear();
     // As in a real cluster, n1 is the first to campaign.
     if (firstLeader && world.view.nodes.length > 1) world.act({ type: 'timeout', target: 'n1' });
