@@ -164,8 +164,8 @@ export class LessonHost implements ClusterHandle {
   async #start(settings: LessonSettings): Promise<LocalCluster> {
     const { name, port, usesFixedPorts } = this.#options;
     // Back and Repeat replay the lesson on a new cluster, which must elect the same leaders as the one before.
-    const start = (port: number) =>
-      startLocalCluster({ name, port, ...settings, fixedSeeds: true });
+    const fixedSeeds = settings.engine !== 'sentinel';
+    const start = (port: number) => startLocalCluster({ name, port, ...settings, fixedSeeds });
     if (port !== undefined) return start(port);
     try {
       return await start(usesFixedPorts ? fixedPort : 0);

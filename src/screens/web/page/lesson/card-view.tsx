@@ -33,7 +33,7 @@ function Texts({ card, children }: CardViewProps & { readonly card: LessonCard }
       {choices.length > 0 && children}
       {isAnswered && verdict && <p className="verdict">{verdict}</p>}
       {card.answer !== '' && <ProseView text={card.answer} isAnswer />}
-      {card.scoreNote && <p>{card.scoreNote}</p>}
+      {card.scoreNote && <small>{card.scoreNote}</small>}
       {commands.length > 0 && (
         <div className="commands">
           {commands.map((command, at) => (
