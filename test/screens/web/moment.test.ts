@@ -126,6 +126,16 @@ test('a write that is pressed while a failover is still being drawn leaves the c
   }
 });
 
+test('no reply travels from a node that has died', () => {
+  const page = new Dashboard(3, 1);
+  page.act('speed 0');
+  page.world.request('n1', 'SET x 1');
+  page.watch(3000);
+  page.act('kill n1');
+  page.watch(3000, () => assert.equal(page.shown.transition?.request, undefined));
+  assert.equal(page.shown.view.nodes[0]?.requests?.notes[0]?.reply, 'no reply');
+});
+
 test('the client of a deposed leader gets its UNCERTAIN when the story says so', () => {
   for (let seed = 1; seed <= 5; seed++) {
     const page = new Dashboard(5, seed);
