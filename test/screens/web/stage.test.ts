@@ -252,7 +252,7 @@ test("a node's drawing shows keys with stale values first when there is no room 
   assert.equal(keysOf(leader), null);
 });
 
-test('each client request is shown with "waiting", then with its reply, or with UNCERTAIN if its node dies first', () => {
+test('each client request is shown with "waiting", then with its reply, or with "no reply" if its node dies first', () => {
   const { world, leader } = readyWorld();
   run(world, leader, 'SET x 1');
   const earlierMs = world.nowMs - 1;
@@ -262,7 +262,7 @@ test('each client request is shown with "waiting", then with its reply, or with 
   world.request(leader, 'SET x 3');
   assert.deepEqual(clientTexts(world), ['GET x: "1"', 'SET x 3: waiting']);
   world.act({ type: 'kill', target: leader });
-  assert.deepEqual(clientTexts(world), ['GET x: "1"', 'SET x 3: UNCERTAIN']);
+  assert.deepEqual(clientTexts(world), ['GET x: "1"', 'SET x 3: no reply']);
   const past = world.fork(earlierMs);
   assert.deepEqual(clientTexts(past), ['SET x 1: OK']);
 });
