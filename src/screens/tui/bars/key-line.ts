@@ -117,8 +117,8 @@ function clusterHints(scene: Scene): string[] {
     ['command', 'command'],
     ['pauseOrResume', state === 'paused' ? 'resume' : 'pause', state !== 'dead'],
     ['partition', 'partition', view.nodes.length > 1],
-    ['minorityWrite', 'minority write', minorityWriteObstacle(view) === null],
     ['stopTime', 'stop time'],
+    ['minorityWrite', 'minority write', minorityWriteObstacle(view) === null],
     ['transfer', 'transfer'],
     ['snapshot', 'snapshot'],
   ]);
