@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { leaderOf, nodeId } from '../../../src/core/control/index.ts';
+import { foldTelemetry, leaderOf, nodeId } from '../../../src/core/control/index.ts';
 import { toMessageNote } from '../../../src/core/telemetry/index.ts';
 import { withoutClients } from '../../../src/engines/recording/index.ts';
 import { createWorld, type World, type WorldOptions } from '../../../src/engines/world/index.ts';
@@ -490,6 +490,24 @@ test('a key that a node lacks is stale only if the node has reported all of its 
   assert.deepEqual(texts, ['a=1,b=null! +0', 'a=1,b=2 +0', 'a=1 +1', 'a=9!,b=2 +0']);
 });
 
+test('no earlier reply passes for the latest once the node that gave that one is removed', () => {
+  const view = viewOf([
+    nodeWith(
+      1,
+      '|',
+      {},
+      askedWith(requestOf(1, 'GET a', 'done'), requestOf(2, 'SET b 1', 'waiting')),
+    ),
+    nodeWith(2, '|', {}, askedWith(requestOf(3, 'SET a 2', 'done'))),
+    nodeWith(3, '|', {}, askedWith(requestOf(4, 'GET c', 'done'))),
+  ]);
+  const left = requestsOf(foldTelemetry(view, { type: 'nodeRemoved', id: 'n2' }));
+  assert.deepEqual(
+    left.map(({ number }) => number),
+    [2, 4],
+  );
+});
+
 test("the dashboard's client keeps an earlier request only if it says something else, and no OK of a dead node", () => {
   const latest = nodeWith(2, '|', {}, askedWith(requestOf(2, 'SET a 2', 'done')));
   for (const [command, outcome, state, numbers] of [
@@ -509,6 +527,15 @@ test("the dashboard's client keeps an earlier request only if it says something 
   }
   const dead = viewOf([{ ...latest, state: 'dead' }]);
   assert.deepEqual(latestLines(dead, requestsOf(dead)), []);
+  // The read is older than the write that has left the picture, so it must not pass for the latest reply.
+  const reader = nodeWith(1, '|', {}, askedWith(requestOf(1, 'GET a', 'done', '"1"')));
+  const killed = viewOf([reader, { ...latest, state: 'dead' }]);
+  assert.deepEqual(latestLines(killed, requestsOf(killed)), []);
+  const restarted = viewOf([reader, latest]);
+  assert.deepEqual(
+    latestLines(restarted, requestsOf(restarted), ({ node }) => node === 'n2'),
+    [],
+  );
   const unsafe = viewOf(
     [
       latest,

@@ -165,7 +165,7 @@ export function foldTelemetry(view: ClusterView, telemetry: Telemetry): ClusterV
     case 'nodeAdded':
       return { ...view, nodes: [...view.nodes, telemetry.node].sort(byId) };
     case 'nodeRemoved':
-      return { ...view, nodes: view.nodes.filter(({ id }) => id !== telemetry.id) };
+      return { ...view, nodes: withoutNode(view.nodes, telemetry.id) };
     case 'node': {
       const { id, change } = telemetry;
       const nodes = view.nodes.map((node) => (node.id === id ? changed(node, change) : node));
@@ -186,6 +186,18 @@ function changed(node: NodeView, change: Partial<Omit<NodeView, 'id'>>): NodeVie
     ...(requests && { requests: withConnectionsLost(requests) }),
     ...(store && { store: null }),
   };
+}
+
+/** A node takes its replies with it, and so all earlier ones must go too, or one of them would pass for the latest. */
+function withoutNode(nodes: readonly NodeView[], id: NodeId): NodeView[] {
+  const gone = nodes.find((node) => node.id === id)?.requests?.notes ?? [];
+  const order = Math.max(0, ...gone.map((note) => note.order));
+  return nodes.flatMap((node) => {
+    if (node.id === id) return [];
+    if (!node.requests) return node;
+    const notes = node.requests.notes.filter((one) => one.state === 'waiting' || one.order > order);
+    return { ...node, requests: { ...node.requests, notes } };
+  });
 }
 
 /** Merges new Raft state into each node's status report, skipping nodes that have not reported since they started. */

@@ -28,8 +28,15 @@ export function chooseLines(
   return chosen.sort((a, b) => a.number - b.number);
 }
 
-/** Outside lessons, the client shows its latest request, and one more if that has a different outcome or subject. */
-export function latestLines(view: ClusterView, requests: readonly ShownRequest[]): ShownRequest[] {
+/**
+ * Outside lessons, the client shows its latest request, and one more if that has a different outcome or subject.
+ * `hasRestarted` tells whether a request's node has started again since it answered.
+ */
+export function latestLines(
+  view: ClusterView,
+  requests: readonly ShownRequest[],
+  hasRestarted: (request: ShownRequest) => boolean = () => false,
+): ShownRequest[] {
   const lines = chooseLines(requests, linesShownMax, !isSupported(view, 'guarantees'));
   if (!isSupported(view, 'guarantees')) return lines;
   const isSuperseded = ({ node, subject, state, number, command }: ShownRequest) => {
@@ -40,8 +47,12 @@ export function latestLines(view: ClusterView, requests: readonly ShownRequest[]
     );
   };
   // The last OK of a node that has died would seem to say that writes succeed.
+  const isWithdrawn = (line: ShownRequest) =>
+    line.state === 'done' && (isDead(view, line.node) || hasRestarted(line));
+  // It takes all earlier replies with it, because one of them would pass for the latest.
+  const withdrawnOrder = Math.max(0, ...requests.filter(isWithdrawn).map(({ order }) => order));
   return lines.filter(
-    (line) => !isSuperseded(line) && !(line.state === 'done' && isDead(view, line.node)),
+    (line) => !isSuperseded(line) && (line.state === 'waiting' || line.order > withdrawnOrder),
   );
 }
 

@@ -64,11 +64,11 @@ export function useLines(view: ClusterView, slide: Slide): ShownLines {
   const all = requestsOf(view);
   const isRepeating = ({ state, isRepeat }: ShownRequest) => state === 'waiting' && isRepeat;
   const isStuck = useLasting(all.find(isRepeating)?.name ?? null);
-  const isOutdated = useAnsweredBeforeRestart(view, all);
+  const hasRestarted = useAnsweredBeforeRestart(view, all);
   if (!slide.shows('dashboard'))
     return { lines: slideLines(view, slide), isCurrent: slide.isCurrent };
   const requests = view.speed === 0 || isStuck ? all : all.filter((line) => !isRepeating(line));
-  const lines = latestLines(view, requests).filter((line) => !isOutdated(line));
+  const lines = latestLines(view, requests, hasRestarted);
   const latestOrder = Math.max(...lines.map(({ order }) => order));
   const isCurrent = ({ state, order }: ShownRequest) =>
     state === 'waiting' || order === latestOrder;
