@@ -15,6 +15,7 @@ import {
   type Slide,
   type SlideRow,
 } from '../../../picture/index.ts';
+import { variables } from '../variables.ts';
 import { NodeFacts } from './node-facts.tsx';
 import { type ShownKeys, shownKeys } from './shown-keys.ts';
 import type { StageLayout } from './stage-layout.ts';
@@ -28,7 +29,7 @@ interface NodeLabelProps {
   readonly layout: StageLayout;
 }
 
-/** A label with fewer lines than this leaves its sentences to the caption of the picture. */
+/** A label with fewer lines than this leaves its sentences to a line below the stage. */
 const sentenceLinesMin = 4;
 /** A label narrower than this many em has room only for the glyph of a role. */
 const wordEmsMin = 3;
@@ -189,9 +190,15 @@ export function KeyValues(props: ShownKeys & { readonly hasMoreLine: boolean }):
           className={isStale ? 'stale' : undefined}
           title={`${key} = ${value ?? '(nil)'}`}
         >
-          <span className="key">{key}</span>
+          <span className="key" style={variables({ length: key.length })}>
+            {key}
+          </span>
           {value === null ? ': ' : ' = '}
-          {value === null ? <i>none</i> : <b>{value}</b>}
+          {value === null ? (
+            <i>none</i>
+          ) : (
+            <b style={variables({ length: value.length })}>{value}</b>
+          )}
           {moreCount > 0 && !hasMoreLine && <i> +{moreCount}</i>}
         </li>
       ))}
