@@ -22,9 +22,9 @@ import { useCut } from './motion/use-cut.ts';
 import type { ShownCluster } from './sources/shown-cluster.ts';
 import { hasRoomOnBands, MajorityKey } from './stage/majority-bands.tsx';
 import { hasRoomForSentences, sentencesOf } from './stage/node-label.tsx';
-import { NodeStage, type StageProps, showsClient, useStageLayout } from './stage/node-stage.tsx';
+import { NodeStage, type StageProps, showsClient, useStageLayouts } from './stage/node-stage.tsx';
 import { Client, TravellingRequest, useLines } from './stage/stage-client.tsx';
-import { crowdMin, type PixelSize } from './stage/stage-layout.ts';
+import { crowdMin, type PixelSize, type StageLayout } from './stage/stage-layout.ts';
 import { DiskFigure } from './subjects/disk-figure.tsx';
 import { LeaseFigure, leaseHeights } from './subjects/lease-figure.tsx';
 import { useSize } from './use-size.ts';
@@ -85,6 +85,7 @@ interface ClusterPictureProps extends Omit<StageProps, 'slide'> {
 
 export function ClusterPicture(props: ClusterPictureProps): ReactNode {
   const { view, direction, transition } = props;
+  const [room, roomSize] = useSize<HTMLDivElement>();
   const [ref, size] = useSize<HTMLDivElement>();
   const whole: Direction = { pointers: [], moment: null, start: stepStartOf(view), ...direction };
   // A step's labels are about its end, which the picture has not reached while something moves.
@@ -97,9 +98,10 @@ export function ClusterPicture(props: ClusterPictureProps): ReactNode {
   const panes = panesOf(size, slide, props);
   const font =
     props.isProjected === undefined ? undefined : dashboardFont(size.width, props.isProjected);
-  const layout = useStageLayout(view, slide, panes.stage, stageEmOf(slide, size, font));
+  const sizes = { whole: panesOf(roomSize, slide, props).stage, left: panes.stage };
+  const layouts = useStageLayouts(view, slide, sizes, stageEmOf(slide, size, font));
   const isStage = slide.subject === 'stage';
-  const hasRoom = !isStage || hasRoomForSentences(layout) || slide.shows('dashboard');
+  const stage = { slide, layout: layouts.layout, hasBandLabels: hasRoomOnBands(layouts.whole) };
   return (
     <figure
       ref={figure}
@@ -109,19 +111,22 @@ export function ClusterPicture(props: ClusterPictureProps): ReactNode {
     >
       {slide.supposition !== '' && <p className="supposition">Suppose {slide.supposition}</p>}
       {props.isReplay && <p className="scene-mark replay">↻ replay</p>}
-      <div className="panes" ref={ref}>
-        {size.width > 0 && <NodeStage {...{ ...props, slide, layout }} />}
-        {size.width > 0 && hasSecondPane(slide) && (
-          <div className="logs-pane" style={panes.logs}>
-            {props.diagram ?? <SecondPane {...{ ...props, slide, font }} size={panes.logs} />}
-          </div>
-        )}
+      <div className="room" ref={room}>
+        <div className="panes" ref={ref}>
+          {size.width > 0 && <NodeStage {...props} {...stage} />}
+          {size.width > 0 && hasSecondPane(slide) && (
+            <div className="logs-pane" style={panes.logs}>
+              {props.diagram ?? <SecondPane {...{ ...props, slide, font }} size={panes.logs} />}
+            </div>
+          )}
+        </div>
+        {isStage && roomSize.width > 0 && <Spill slide={slide} layout={layouts.whole} />}
       </div>
       <figcaption>
         {whole.isNewCluster && <p className="scene-mark">a new cluster</p>}
         {!isStage && showsClient(slide) && <ClientBelowLogs {...{ view, slide, transition }} />}
-        {!(isStage && hasRoomOnBands(layout)) && <MajorityKey slide={slide} />}
-        <Captions slide={slide} hasNodeSentences={!hasRoom && slide.majorities.length === 0} />
+        {!isStage && <MajorityKey slide={slide} />}
+        <Captions slide={slide} />
         {props.children}
       </figcaption>
     </figure>
@@ -189,22 +194,32 @@ function ClientBelowLogs(props: Pick<StageProps, 'view' | 'slide' | 'transition'
   );
 }
 
-/** Shows the labels that are about no single node, and those for which a node has no room beside it. */
-function Captions(props: { slide: Slide; hasNodeSentences: boolean }): ReactNode {
-  const { slide, hasNodeSentences } = props;
+/** Shows the labels that are about no single node. The caption takes room from the layout, so it must not depend on it. */
+function Captions({ slide }: { slide: Slide }): ReactNode {
   const hasColumns = slide.shows('logs') && !slide.shows('disks');
-  const general = slide.labels
+  return slide.labels
     .filter(({ node, entries }) => node === null && !(entries && hasColumns))
-    .map(({ text }) => ({ kind: 'slide-label', text }));
-  const ofNodes = (hasNodeSentences ? slide.rows : []).flatMap((row) =>
-    sentencesOf(slide, row).map(({ kind, text }) => ({
-      kind,
-      text: text.includes(row.node.id) ? text : `${row.node.id}: ${text}`,
-    })),
+    .map(({ text }) => (
+      <p key={text} className="slide-label">
+        {text}
+      </p>
+    ));
+}
+
+/** Shows what has no room on the stage: the names of the majorities, or else the nodes' sentences. */
+function Spill({ slide, layout }: { slide: Slide; layout: StageLayout }): ReactNode {
+  const hasSentences =
+    !hasRoomForSentences(layout) && !slide.shows('dashboard') && slide.majorities.length === 0;
+  return (
+    <div className="spill">
+      {!hasRoomOnBands(layout) && <MajorityKey slide={slide} />}
+      {(hasSentences ? slide.rows : []).flatMap((row) =>
+        sentencesOf(slide, row).map(({ kind, text }) => (
+          <p key={`${row.node.id} ${kind}`} className={kind}>
+            {text.includes(row.node.id) ? text : `${row.node.id}: ${text}`}
+          </p>
+        )),
+      )}
+    </div>
   );
-  return [...general, ...ofNodes].map(({ kind, text }) => (
-    <p key={text} className={kind}>
-      {text}
-    </p>
-  ));
 }

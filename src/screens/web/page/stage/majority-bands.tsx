@@ -12,9 +12,10 @@ const labelEms = { width: 9, height: 2.6, outwards: 0.8 } as const;
 interface BandsProps {
   readonly slide: Slide;
   readonly layout: StageLayout;
+  readonly hasLabels: boolean;
 }
 
-export function MajorityBands({ slide, layout }: BandsProps): ReactNode {
+export function MajorityBands({ slide, layout, hasLabels }: BandsProps): ReactNode {
   return slide.majorities.map((majority, at) => {
     // The places are in the order of the ring, so they are the corners of a convex shape.
     const corners = [...layout.places].flatMap(([id, place]) =>
@@ -32,7 +33,7 @@ export function MajorityBands({ slide, layout }: BandsProps): ReactNode {
             <path className="cross" d={crossAt(placeIn(corners, layout, 0), 0.5 * radius)} />
           )}
         </svg>
-        {hasRoomOnBands(layout) && majority.label !== '' && (
+        {hasLabels && majority.label !== '' && (
           <b className="majority-label" style={{ left: x, top: y }}>
             {majority.label}
           </b>
@@ -56,7 +57,7 @@ export function hasRoomOnBands(layout: StageLayout): boolean {
   return hasRoomForSentences(layout) && places.length <= 3 && places.every(isFree);
 }
 
-/** Names the majorities in the caption, where their bands have no room for that. */
+/** Names the majorities below the picture, where their bands have no room for that. */
 export function MajorityKey({ slide }: Pick<BandsProps, 'slide'>): ReactNode {
   return slide.majorities.map((majority) => (
     <p key={`${majority.nodes} ${majority.term}`} className="majority-label" {...lookOf(majority)}>

@@ -32,12 +32,17 @@ export interface StageProps {
 /** The lines that a node's label may need below its role. */
 const labelLines = { crowded: 0, plain: 1, withKeys: 3, lesson: 5 } as const;
 
-export function useStageLayout(
+/**
+ * Words that have no room on the stage spill below it, which makes it smaller. `whole` is the layout without that loss,
+ * and alone decides what spills. If `layout`, the one that is drawn, had a say, the words could find room in its
+ * smaller font, return, lose the room again, and so on without end.
+ */
+export function useStageLayouts(
   view: ClusterView,
   slide: Slide,
-  size: PixelSize,
+  sizes: Record<'whole' | 'left', PixelSize>,
   emWanted: number,
-): StageLayout {
+): Record<'whole' | 'layout', StageLayout> {
   const seated = useRef<Seats>([]);
   const seats = seatsAfter(
     seated.current,
@@ -48,11 +53,18 @@ export function useStageLayout(
   const ofDashboard = slide.shows('keys') ? labelLines.withKeys : withoutKeys;
   const lines = slide.shows('dashboard') ? ofDashboard : lessonLinesOf(slide);
   const hasClient = showsClient(slide);
-  const { width, height } = size;
-  return useMemo(
+  const { width, height } = sizes.whole;
+  const whole = useMemo(
     () => layoutStage(seats, { width, height }, { hasClient, labelLines: lines, emWanted }),
     [seats, width, height, hasClient, lines, emWanted],
   );
+  const { width: widthLeft, height: heightLeft } = sizes.left;
+  const layout = useMemo(() => {
+    if (widthLeft === whole.size.width && heightLeft === whole.size.height) return whole;
+    const needs = { hasClient, labelLines: whole.labelLines, emWanted };
+    return layoutStage(seats, { width: widthLeft, height: heightLeft }, needs);
+  }, [whole, seats, widthLeft, heightLeft, hasClient, emWanted]);
+  return { whole, layout };
 }
 
 /** Beside the logs or the leases, labels get only the lines that they need, which leaves room for the messages. */
@@ -74,8 +86,13 @@ export function showsClient(slide: Slide): boolean {
   return slide.shows('client') || slide.isClientPointed;
 }
 
-export function NodeStage(props: StageProps & { readonly layout: StageLayout }): ReactNode {
-  const { view, slide, layout, selected } = props;
+interface NodeStageProps extends StageProps {
+  readonly layout: StageLayout;
+  readonly hasBandLabels: boolean;
+}
+
+export function NodeStage(props: NodeStageProps): ReactNode {
+  const { view, slide, layout, hasBandLabels, selected } = props;
   const { size, em, places, middle } = layout;
   // While the logs are the subject, each node has gone to the head of its row.
   const isAway = slide.subject === 'logs';
@@ -87,7 +104,7 @@ export function NodeStage(props: StageProps & { readonly layout: StageLayout }):
       inert={isAway}
       style={{ ...size, ...fontOf(em) }}
     >
-      {!isAway && <MajorityBands {...{ slide, layout }} />}
+      {!isAway && <MajorityBands {...{ slide, layout }} hasLabels={hasBandLabels} />}
       {!isAway && <Network {...props} />}
       {slide.rows.map((row, at) => (
         <StageNode
