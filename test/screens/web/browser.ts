@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { type CleanupScope, endWithTest } from '../../helpers/resources.ts';
 
-export type { Locator, Page } from 'playwright-core';
+export type { Browser, Locator, Page } from 'playwright-core';
 
 /** Disable the browser's background activity, which does not belong in a test. */
 const quietFlags = [

@@ -1,6 +1,6 @@
 /**
- * Checks that every lesson step and every dialog is legible on two projector sizes and a small
- * phone.
+ * Checks that every lesson step and every dialog is legible on the screens with the least room, and that the checks
+ * find what they should. legibility.nightly.test.ts has all themes and sizes.
  */
 
 import assert from 'node:assert/strict';
@@ -9,28 +9,34 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright-core';
 import { createWorld } from '../../../src/engines/world/index.ts';
 import { challengesDocument } from '../../../src/lab/page/index.ts';
-import { readWorldLessonTexts } from '../../../src/programs/cli/cluster/lesson/lesson-files.ts';
 import { LessonController } from '../../../src/screens/lesson/index.ts';
-import { DocumentServer, pageDocument, WebServer } from '../../../src/screens/web/index.ts';
+import { pageDocument, WebServer } from '../../../src/screens/web/index.ts';
 import { toWorldLink } from '../../../src/screens/web/page/sources/world-link.ts';
 import { endWithTest, fileScope } from '../../helpers/resources.ts';
 import { missing } from '../../helpers/tools.ts';
 import { FakeCluster } from '../lesson/fake-cluster.ts';
 import { quiz } from '../lesson/quiz.ts';
 import { newPage, openBrowser } from './browser.ts';
+import { faintTexts } from './faint-text.ts';
 import { FakeSource } from './fake-source.ts';
 import { illegibleTexts } from './legible-text.ts';
 import { outOfSight, untilFitted } from './measure-page.ts';
-import { illegibleInLastRow, nextRest } from './presenting.ts';
+import { nextRest } from './presenting.ts';
+import { allScreens, Sweep, tightScreens, usual } from './sweep.ts';
+import {
+  lessonTexts,
+  openStill,
+  sweepDashboard,
+  sweepLesson,
+  troubledWorld,
+} from './swept-pages.ts';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 const scope = fileScope();
 let browser: Promise<Browser> | null = null;
 
-const phone = { width: 390, height: 664 };
-const projector = { width: 1280, height: 720 };
-const screens = [phone, { width: 1024, height: 768 }, projector];
-const lessons = readWorldLessonTexts();
+const phone = usual(390, 664);
+const screens = [phone, usual(1024, 768), usual(1280, 720)];
 
 async function open(t: TestContext, address: string): Promise<Page> {
   browser ??= openBrowser(scope);
@@ -40,33 +46,15 @@ async function open(t: TestContext, address: string): Promise<Page> {
   return page;
 }
 
-async function openDocument(t: TestContext, fragment: string, document = pageDocument(lessons)) {
-  const { address } = await endWithTest(t, DocumentServer.start({ document, fragment, port: 0 }));
-  return open(t, address);
+async function openDocument(t: TestContext, fragment: string, document?: string): Promise<Page> {
+  browser ??= openBrowser(scope);
+  return openStill(t, await browser, fragment, document);
 }
 
 async function faultsOnAllScreens(page: Page, place: string): Promise<string[]> {
-  const faults = [];
-  for (const screen of screens) {
-    await page.setViewportSize(screen);
-    await untilFitted(page);
-    faults.push(...(await illegibleTexts(page)).map((one) => `${place}, ${screen.width}: ${one}`));
-  }
-  return faults;
-}
-
-/** On projectors, a lesson is checked in the theme Projector, whose text needs the most room. */
-async function faultsOfStep(page: Page, place: string): Promise<string[]> {
-  const faults = [];
-  for (const screen of screens) {
-    const theme = screen === phone ? 'system' : 'projector';
-    await page.evaluate(`document.documentElement.dataset.theme = '${theme}'`);
-    await page.setViewportSize(screen);
-    await untilFitted(page);
-    const found = await (screen === projector ? illegibleInLastRow(page) : illegibleTexts(page));
-    faults.push(...found.map((one) => `${place}, ${screen.width}: ${one}`));
-  }
-  return faults;
+  const sweep = new Sweep(screens);
+  await sweep.check(page, place);
+  return sweep.faults;
 }
 
 function press(page: Page, name: string): Promise<void> {
@@ -107,30 +95,85 @@ test(
   },
 );
 
-for (const name of Object.keys(lessons)) {
+test(
+  'the illegibleTexts helper accepts an ellipsis only where a browser draws one',
+  options,
+  async (t) => {
+    const page = await open(t, 'about:blank');
+    await page.setContent(`<style>p { font: 16px monospace; overflow: hidden; text-overflow: ellipsis }</style>
+    <p style="width: 4ch">roomy</p><p style="width: 1ch">narrow</p><p style="width: 4ch; display: flex">flexible</p>`);
+    const cutOff = ['"narrow" is cut off', '"flexible" is cut off'];
+    assert.deepEqual(await illegibleTexts(page, undefined, true), cutOff);
+    assert.deepEqual(await illegibleTexts(page), ['"roomy" is shortened', ...cutOff]);
+  },
+);
+
+test(
+  'the faintTexts helper sees through grounds, pseudo-elements and opacity',
+  options,
+  async (t) => {
+    const page = await open(t, 'about:blank');
+    await page.setContent(`<style>i::before { content: ""; position: absolute; inset: 0; background: black }</style>
+    <p style="color: white; background: black">clear <code style="background: white">code</code></p>
+    <p style="opacity: 0.2">faded</p><i style="position: relative">dark</i>
+    <button disabled>idle</button><button disabled class="choice" style="color: red; background: red">chosen</button>`);
+    assert.deepEqual(await faintTexts(page), [
+      '"code" has a contrast of 1.0',
+      '"faded" has a contrast of 1.6',
+      '"dark" has a contrast of 1.0',
+      '"chosen" has a contrast of 1.0',
+    ]);
+  },
+);
+
+test('a sweep finds a page that never rests, and one that scrolls sideways', options, async (t) => {
+  const page = await open(t, 'about:blank');
+  await page.setContent(`<hr style="width: 500px">
+    <script>(function turn() { document.body.classList.toggle('odd'); requestAnimationFrame(turn); })()</script>`);
+  const sweep = new Sweep([phone]);
+  await sweep.check(page, 'here');
+  assert.deepEqual(sweep.faults, [
+    'here: the page never comes to rest (light 390x664)',
+    'here: the page scrolls sideways (light 390x664)',
+  ]);
+});
+
+for (const name of Object.keys(lessonTexts)) {
   test(
     `each step of the lesson ${name} is legible on a phone and on projectors`,
     options,
     async (t) => {
-      const page = await openDocument(t, `#lesson=${name}`);
-      const faults = [];
-      const textTops = new Set<number>();
-      for (let place = await nextRest(page, ''); ; place = await nextRest(page, place)) {
-        faults.push(...(await faultsOfStep(page, place)));
-        textTops.add((await page.locator('.lesson').boundingBox())?.y ?? 0);
-        if (place.endsWith('ended')) break;
-        if (await page.locator('.choice:enabled').count()) await page.keyboard.press('1');
-        await page.locator('.lesson .go').click();
-      }
-      assert.deepEqual(faults, []);
-      assert.equal(textTops.size, 1, 'the picture keeps its height from step to step');
-      assert.ok(
-        Math.min(...textTops) >= 0.7 * projector.height,
-        'the picture has most of the height',
-      );
+      const sweep = new Sweep(tightScreens);
+      await sweepLesson(sweep, await openDocument(t, `#lesson=${name}`), { name, isRight: false });
+      assert.deepEqual(sweep.faults, []);
     },
   );
 }
+
+test(
+  'a step whose labels only just lack room comes to rest on every screen',
+  options,
+  async (t) => {
+    const page = await openDocument(t, '#lesson=pre-vote&step=10&v=5');
+    const sweep = new Sweep(allScreens);
+    await sweepLesson(sweep, page, { name: 'pre-vote', isRight: true, only: 10 });
+    assert.deepEqual(sweep.faults, []);
+  },
+);
+
+test(
+  'the dashboard shows a long value beside its whole key, and cuts nothing unmarked',
+  options,
+  async (t) => {
+    const page = await openDocument(t, troubledWorld(3));
+    const sweep = new Sweep([...tightScreens, usual(1280, 800)]);
+    await sweepDashboard(sweep, page, 'three nodes');
+    assert.deepEqual(sweep.faults, []);
+    const shortened = await illegibleTexts(page);
+    assert.ok(shortened.includes('"Alice Wonderland Smith" is shortened'), shortened.join());
+    assert.ok(!shortened.includes('"user:1" is shortened'));
+  },
+);
 
 test(
   "a teacher's lesson with many paragraphs and long logs is legible, also after a change of theme",
@@ -202,7 +245,7 @@ test(
     const page = await openDocument(t, '#challenge=vote-restriction', challengesDocument());
     await page.getByRole('button', { name: 'Write', disabled: false }).click();
     assert.deepEqual(await faultsOnAllScreens(page, 'challenge'), []);
-    await page.setViewportSize(phone);
+    await page.setViewportSize({ width: phone.width, height: phone.height });
     await untilFitted(page);
     assert.deepEqual(await outOfSight(page, '.node-moves button, .stage .node-id'), []);
   },

@@ -20,7 +20,7 @@ const scrolling =
  * This is a string because it runs in the browser, and the tests have no DOM types. If a dialog or
  * a message card is open, only its text is checked, because it covers the rest.
  */
-const findFaults = `(pixelsMin, audiencePixels, controls, scrolling) => {
+const findFaults = `(pixelsMin, audiencePixels, controls, scrolling, mayShorten) => {
   const root = document.querySelector('dialog[open], .message-card') ?? document.body;
   const faults = [];
   const lines = [];
@@ -37,6 +37,16 @@ const findFaults = `(pixelsMin, audiencePixels, controls, scrolling) => {
       return heightOf(new DOMMatrix(transform)) * Math.abs(y) * zoom;
     });
     return scales.reduce((product, one) => product * one);
+  };
+  // A browser draws no ellipsis in a flex or grid box, nor where the first letter leaves it no room.
+  const endsInEllipsis = (element, line) => {
+    const style = getComputedStyle(element);
+    const { left, top, bottom } = element.getBoundingClientRect();
+    const pen = Object.assign(new OffscreenCanvas(1, 1).getContext('2d'), { font: \`\${style.fontWeight} \${style.fontSize} \${style.fontFamily}\`, letterSpacing: style.letterSpacing });
+    const room = element.clientWidth - parseFloat(style.paddingLeft) - parseFloat(style.paddingRight);
+    const hasRoom = pen.measureText([...element.textContent][0] + '…').width <= room + 1;
+    const isCutAtEnd = line.left >= left - 1 && line.top >= top - 1 && line.bottom <= bottom + 1;
+    return style.textOverflow === 'ellipsis' && !/flex|grid/.test(style.display) && hasRoom && isCutAtEnd;
   };
   const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
@@ -61,7 +71,12 @@ const findFaults = `(pixelsMin, audiencePixels, controls, scrolling) => {
       )?.[0];
       const isSideways = clipping && clipping.scrollWidth > clipping.clientWidth + 1;
       if (clipping?.matches(scrolling) && !isSideways) continue;
-      if (clipping || left < 0 || right > innerWidth) faults.push(\`"\${text}" is cut off\`);
+      const isShortened = clipping && endsInEllipsis(clipping, line);
+      if (isShortened) {
+        if (!mayShorten) faults.push(\`"\${text}" is shortened\`);
+        line.right = clipping.getBoundingClientRect().right;
+      }
+      if ((clipping && !isShortened) || left < 0 || line.right > innerWidth) faults.push(\`"\${text}" is cut off\`);
       else lines.push(line);
       const frame = node.parentElement.closest('.log-cell, .snapshot-card, .client, .node, .memory, .disk, .lease-track > p');
       if (frame && leaves(frame.getBoundingClientRect())) faults.push(\`"\${text}" spills out of its box\`);
@@ -93,10 +108,12 @@ const findFaults = `(pixelsMin, audiencePixels, controls, scrolling) => {
   return [...new Set(faults)];
 }`;
 
+/** `mayShorten` allows text that ends in an ellipsis, which suits what users have typed, but not what a lesson says. */
 export function illegibleTexts(
   page: { evaluate<T>(script: string): Promise<T> },
   audiencePixels: AudiencePixels = { picture: fontPixelsMin, rest: fontPixelsMin },
+  mayShorten = false,
 ): Promise<string[]> {
-  const values = [fontPixelsMin, audiencePixels, controls, scrolling];
+  const values = [fontPixelsMin, audiencePixels, controls, scrolling, mayShorten];
   return page.evaluate(`(${findFaults})(...${JSON.stringify(values)})`);
 }

@@ -148,6 +148,25 @@ export async function untilFitted(page: Page): Promise<void> {
   );
 }
 
+/** A new size is measured in one frame, drawn in the next, and has its text fitted in a third. */
+const quietFramesMin = 3;
+const restlessFramesMax = 60;
+
+/** Waits until a page whose time is stopped no longer changes. Returns false if it goes on. It counts frames, not time. */
+export function comesToRest(page: Page): Promise<boolean> {
+  return page.evaluate(`(async () => {
+    let quiet = 0;
+    const observer = new MutationObserver(() => { quiet = 0; });
+    observer.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
+    for (let frame = 0; frame < ${restlessFramesMax} && quiet < ${quietFramesMin}; frame++) {
+      await new Promise(requestAnimationFrame);
+      quiet++;
+    }
+    observer.disconnect();
+    return quiet >= ${quietFramesMin};
+  })()`);
+}
+
 export async function checkAccessible(page: Page): Promise<void> {
   await page.evaluate(axe.source);
   const broken = await page.evaluate(async () => {
