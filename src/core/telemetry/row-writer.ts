@@ -24,18 +24,21 @@ export class RowWriter {
    * messages or replies. It returns early when nothing has changed, as is usual on an idle node.
    */
   write(raft: Raft): void {
-    if (this.#row && this.#isSameRole(raft) && isSameLog(this.#row, raft)) return;
-    this.#row = toNodeRow(raft, this.#logTerms.of(raft.log));
+    const last = this.#row;
+    const isSame = last !== null && this.#isSameRole(raft) && isSameLog(last, raft);
+    if (isSame && last.votes === null) return;
+    const row = toNodeRow(raft, this.#logTerms.of(raft.log));
+    // A candidate's tally may change alone. A row that is published again makes every screen draw again.
+    if (isSame && last.votes?.granted === row.votes?.granted) return;
+    this.#row = row;
     this.#role = raft.role;
     this.#configuration = raft.configuration;
     this.#rows.write(raft.id, this.#row);
   }
 
-  /** True if role, term, vote and leader are as last published. False for a candidate, whose tally may change. */
+  /** True if role, term, vote and leader are as last published. */
   #isSameRole({ role, configuration, currentTerm, votedFor, leaderId }: Raft): boolean {
-    const isCampaign = role === 'candidate' || role === 'preCandidate';
     return (
-      !isCampaign &&
       this.#role === role &&
       this.#configuration === configuration &&
       this.#row?.term === currentTerm &&

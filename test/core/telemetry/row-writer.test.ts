@@ -8,7 +8,7 @@ import { clusterWith } from '../raft/cluster.ts';
 import { change } from '../raft/members.ts';
 import { n1, n2, n3 } from '../raft/node.ts';
 
-test('a node publishes its Raft status to shared memory whenever the status changes', () => {
+test('a node publishes its Raft status to shared memory whenever the status changes, and only then', () => {
   const cluster = clusterWith([{ log: [1, 1] }, { log: [1, 1] }, { log: [1] }]);
   const rows = new ClusterRows();
   const writers = cluster.members.map(() => new RowWriter(rows));
@@ -18,9 +18,7 @@ test('a node publishes its Raft status to shared memory whenever the status chan
       rows.takeChanges();
       assert.deepEqual(rows.latest(id), toNodeRow(state, logTermsOf(state.log)));
       writers[at]?.write(state);
-      if (state.role === 'leader' || state.role === 'follower') {
-        assert.deepEqual(rows.takeChanges(), []);
-      }
+      assert.deepEqual(rows.takeChanges(), []);
     }
   };
   const steps = [
