@@ -46,7 +46,11 @@ async function open(t: TestContext, address: string): Promise<Page> {
   return page;
 }
 
-async function openDocument(t: TestContext, fragment: string, document?: string): Promise<Page> {
+async function openDocument(
+  t: TestContext,
+  fragment: string,
+  document?: ReturnType<typeof pageDocument>,
+): Promise<Page> {
   browser ??= openBrowser(scope);
   return openStill(t, await browser, fragment, document);
 }

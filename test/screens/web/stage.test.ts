@@ -501,7 +501,7 @@ test('no earlier reply passes for the latest once the node that gave that one is
     nodeWith(2, '|', {}, askedWith(requestOf(3, 'SET a 2', 'done'))),
     nodeWith(3, '|', {}, askedWith(requestOf(4, 'GET c', 'done'))),
   ]);
-  const left = requestsOf(foldTelemetry(view, { type: 'nodeRemoved', id: 'n2' }));
+  const left = requestsOf(foldTelemetry(view, { type: 'nodeRemoved', id: nodeId('n2') }));
   assert.deepEqual(
     left.map(({ number }) => number),
     [2, 4],
