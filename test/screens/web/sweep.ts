@@ -33,7 +33,7 @@ export function usual(width: number, height: number): Screen {
   return { width, height, themes: ['light', 'dark'] };
 }
 
-export function projected(width: number, height: number): Screen {
+function projected(width: number, height: number): Screen {
   return { width, height, themes: ['projector'] };
 }
 
