@@ -102,6 +102,10 @@ export function ClusterPicture(props: ClusterPictureProps): ReactNode {
   const layouts = useStageLayouts(view, slide, sizes, stageEmOf(slide, size, font));
   const isStage = slide.subject === 'stage';
   const stage = { slide, layout: layouts.layout, hasBandLabels: hasRoomOnBands(layouts.whole) };
+  const captions = captionsOf(slide);
+  const mark = <NewClusterMark {...whole} />;
+  // Alone in the caption, the mark would take a line that it can share.
+  const isMarkSpilled = isStage && captions.length === 0 && !props.children;
   return (
     <figure
       ref={figure}
@@ -120,13 +124,17 @@ export function ClusterPicture(props: ClusterPictureProps): ReactNode {
             </div>
           )}
         </div>
-        {isStage && roomSize.width > 0 && <Spill slide={slide} layout={layouts.whole} />}
+        {isStage && roomSize.width > 0 && (
+          <Spill slide={slide} layout={layouts.whole}>
+            {isMarkSpilled && mark}
+          </Spill>
+        )}
       </div>
       <figcaption>
-        {whole.isNewCluster && <p className="scene-mark">a new cluster</p>}
+        {!isMarkSpilled && mark}
         {!isStage && showsClient(slide) && <ClientBelowLogs {...{ view, slide, transition }} />}
         {!isStage && <MajorityKey slide={slide} />}
-        <Captions slide={slide} />
+        {captions}
         {props.children}
       </figcaption>
     </figure>
@@ -194,8 +202,8 @@ function ClientBelowLogs(props: Pick<StageProps, 'view' | 'slide' | 'transition'
   );
 }
 
-/** Shows the labels that are about no single node. The caption takes room from the layout, so it must not depend on it. */
-function Captions({ slide }: { slide: Slide }): ReactNode {
+/** Returns the labels that are about no single node. The caption takes room from the layout, so it must not depend on it. */
+function captionsOf(slide: Slide): ReactNode[] {
   const hasColumns = slide.shows('logs') && !slide.shows('disks');
   return slide.labels
     .filter(({ node, entries }) => node === null && !(entries && hasColumns))
@@ -206,12 +214,23 @@ function Captions({ slide }: { slide: Slide }): ReactNode {
     ));
 }
 
+function NewClusterMark({ isNewCluster }: Direction): ReactNode {
+  return isNewCluster && <p className="scene-mark">a new cluster</p>;
+}
+
+interface SpillProps {
+  readonly slide: Slide;
+  readonly layout: StageLayout;
+  readonly children: ReactNode;
+}
+
 /** Shows what has no room on the stage: the names of the majorities, or else the nodes' sentences. */
-function Spill({ slide, layout }: { slide: Slide; layout: StageLayout }): ReactNode {
+function Spill({ slide, layout, children }: SpillProps): ReactNode {
   const hasSentences =
     !hasRoomForSentences(layout) && !slide.shows('dashboard') && slide.majorities.length === 0;
   return (
     <div className="spill">
+      {children}
       {!hasRoomOnBands(layout) && <MajorityKey slide={slide} />}
       {(hasSentences ? slide.rows : []).flatMap((row) =>
         sentencesOf(slide, row).map(({ kind, text }) => (
