@@ -56,8 +56,8 @@ After \`:\`, type a subcommand such as \`kill n1\`, or a Redis command for the s
 instead, and \`5 x leader> incr a\` sends a command five times. Separate commands with \`;\` to send them together.
 The page accepts the same lines.
 
-Each terminal and each tab is a Redis session, with one connection to each node. Replies look as in \`redis-cli\`, and are
-headed \`n1[2](TX)>\` in database 2 during a transaction. Buttons and background writes have their own connections.
+Each terminal and each tab is a Redis session, with one connection to each node. Replies look as in \`redis-cli\`, and the
+prompt shows the database and an open transaction. Buttons and background writes have their own connections.
 
 | After | What happens |
 | --- | --- |

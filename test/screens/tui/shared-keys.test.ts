@@ -99,7 +99,7 @@ test('each key that both the terminal UI and the web page bind has the same effe
   }
   assert.equal(
     [...intents].sort().join(' '),
-    'add align heal isolate kill pause promote record restart snapshot speed step timeout transfer undo',
+    'add align heal isolate kill partition pause promote record restart snapshot speed step timeout transfer undo',
   );
 });
 

@@ -6,7 +6,7 @@ import { initialUi } from '../../../src/screens/tui/scene.ts';
 import { healthy } from './fixtures.ts';
 
 const changing =
-  /kill|restart|pause|leadership|snapshot|add a|promote|remove|cut|partition|\blose|isolate|heal|undo|disk|time|timer|recording|writes|verb|command|event/;
+  /kill|restart|pause|leadership|snapshot|add a|promote|remove|cut|partition|\blose|isolate|heal|undo|disk|time|timer|recording|write|verb|command|event/;
 
 test('a read-only UI rejects keyboard shortcuts that would change the cluster, and allows all others', () => {
   for (const { keys, help } of keyBindings('cluster', 'terminal')) {
