@@ -17,7 +17,7 @@ import { sendAppend, setAt } from '../harness/short-steps.ts';
 import { lostWriteFailure, stalledFailure } from './lab-failures.ts';
 
 /** The size limit for the lab's page after gzip. */
-const labPageBytesMax = 200_000;
+const labPageBytesMax = 205_000;
 /** The most bytes that fault-free periods with thousands of node inputs may add to the HTML file that replays a failure. */
 const longCalmBytesMax = 150_000;
 

@@ -3,7 +3,13 @@
  * must see too.
  */
 
+import { printable, toUtf8 } from '../../../src/core/base/index.ts';
 import type { World } from '../../../src/engines/world/index.ts';
+
+/** The fixtures have a dot for each byte outside ASCII. */
+function dotted(text: string): string {
+  return printable(toUtf8(text), Number.POSITIVE_INFINITY);
+}
 
 /** Returns the terms, leaders, logs and keys of a simulated cluster, and when each election was won. */
 export function momentOf(world: World): unknown {
@@ -16,8 +22,8 @@ export function momentOf(world: World): unknown {
       const { role, term, leader, commitIndex } = report;
       const { entries } = world.ask({ type: 'log', node, from: null, to: null });
       const { pairs } = world.ask({ type: 'keys', node, prefix: '', max: 100 });
-      const log = entries.map((entry) => `${entry.index}/${entry.term} ${entry.command}`);
-      const keys = pairs.map(({ key, value }) => `${key}=${value}`);
+      const log = entries.map((entry) => `${entry.index}/${entry.term} ${dotted(entry.command)}`);
+      const keys = pairs.map(({ key, value }) => dotted(`${key}=${value}`));
       return { node, state, role, term, leader, commitIndex, log: log.join('; '), keys };
     }),
   };
