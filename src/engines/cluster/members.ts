@@ -3,7 +3,7 @@
  * core/raft/extensions/membership.ts has the rules; this file creates and removes the threads and folders.
  */
 
-import { LetoError, unreachable } from '../../core/base/index.ts';
+import { LetoError, thrownMessage, unreachable } from '../../core/base/index.ts';
 import {
   type AdminCommand,
   adminError,
@@ -39,7 +39,7 @@ export interface Members {
   /** Creates a node, opens its disk and adds it to the view, without starting it. */
   createNode(id: NodeId): NodeHandle;
   /** Drops the bookkeeping for a node that has left the cluster. Its disk must already be closed. */
-  forget(id: NodeId): void;
+  forget(id: NodeId, whyNotAdded?: string): void;
 }
 
 /**
@@ -104,7 +104,7 @@ async function addMember(members: Members, staysLearner: boolean, force = false)
     await node.start();
     await untilLeader(members.board);
   } catch (error) {
-    await rollBackAdd(members, id, isFormer);
+    await rollBackAdd(members, id, isFormer, thrownMessage(error));
     throw error;
   }
   // No rollback from here on: the node may become a member even if the command reports an error, and
@@ -127,10 +127,15 @@ async function untilVoter(board: Board, id: NodeId): Promise<void> {
  * Removes a new node whose `add` failed before the request reached the leader. If the node was a member before, its
  * data stays on disk, because a node must not forget its term, vote and log (dissertation 3.8).
  */
-async function rollBackAdd(members: Members, id: NodeId, isFormer: boolean): Promise<void> {
+async function rollBackAdd(
+  members: Members,
+  id: NodeId,
+  isFormer: boolean,
+  why: string,
+): Promise<void> {
   await members.nodes.get(id)?.close(true);
   await (isFormer ? members.folder.removeNode(id) : members.folder.discardNode(id));
-  members.forget(id);
+  members.forget(id, why);
 }
 
 /** Stops a node whose removal is committed, and takes it out of cluster.json and the view. */

@@ -232,10 +232,10 @@ class Supervisor implements ClusterEngine {
         this.board.publish({ type: 'nodeAdded', node: this.#initialView(id) });
         return this.#addNode(id);
       },
-      forget: (id) => {
+      forget: (id, whyNotAdded) => {
         this.#nodes.delete(id);
         this.#lines.forget(id);
-        publishRemoval(this.board, id);
+        publishRemoval(this.board, id, whyNotAdded);
         this.#sendLinkFaults();
       },
     };

@@ -41,7 +41,9 @@ export interface ControllerState {
   readonly notes: readonly PresenterNote[];
   /** The report of the lesson as Markdown, once it has ended. */
   readonly report: string | null;
-  /** Where the last lesson was left before its end. Absent while a lesson is open. */
+  /** The report of the latest lesson that was finished and then left, perhaps by one press too many. */
+  readonly finished?: FinishedLesson | null;
+  /** Where a lesson was left before its end, also for another one. */
   readonly left?: { readonly title: string; readonly step: number };
   /** This page's role in the classroom. Absent when no viewers can connect. */
   readonly audience?: Audience;
@@ -63,6 +65,12 @@ export type ControllerRequest =
   /** Goes on with the lesson that was left, at the same step and with its report, the student's score and the class's votes. */
   | { readonly type: 'continue' }
   | ViewerRequest;
+
+interface FinishedLesson {
+  readonly name: string;
+  readonly title: string;
+  readonly report: string;
+}
 
 interface ControllerOptions {
   readonly lessons: readonly Lesson[];
@@ -93,8 +101,9 @@ export class LessonController {
   readonly #options: ControllerOptions;
   readonly #listeners = new Listeners();
   #visit: Visit | null = null;
-  /** The lesson that was left before its end, until another one begins. */
+  /** The latest lesson that was left before its end. */
   #left: (Start & { readonly lesson: Lesson; readonly step: number }) | null = null;
+  #finished: FinishedLesson | null = null;
   /** Settles once no lesson is running on the cluster. The next lesson waits for it. */
   #work: Promise<LessonOutcome | null> = Promise.resolve(null);
   #state: ControllerState;
@@ -114,6 +123,7 @@ export class LessonController {
   take(request: ControllerRequest): void {
     switch (request.type) {
       case 'begin':
+        this.#keepPlace(false);
         this.#begin(this.#find(request.name), request);
         break;
       case 'ask':
@@ -130,7 +140,7 @@ export class LessonController {
         this.#leave();
         break;
       case 'continue':
-        if (this.#left) this.#begin(this.#left.lesson, this.#left);
+        this.#continue();
         break;
       default:
         unreachable(request);
@@ -140,7 +150,7 @@ export class LessonController {
   /** Returns the state for a view-only participant, without anything that would reveal an answer early. */
   viewerState(voter: string | null): ControllerState {
     const card = this.#visit?.display.viewerCard(voter) ?? null;
-    return { ...this.#state, card, predictions: {}, notes: [], report: null };
+    return { ...this.#state, card, predictions: {}, notes: [], report: null, finished: null };
   }
 
   /** @throws {LetoError} LETO_NODE_STATE when voting on `step` is closed, LETO_BAD_OPTION for an unknown choice */
@@ -154,6 +164,18 @@ export class LessonController {
     const outcome = this.#run(this.#enter(lesson, { isWorkshop, step }));
     this.#work = outcome.catch(() => null);
     return outcome;
+  }
+
+  /** What has happened in the open lesson. */
+  get events(): readonly TimedLessonEvent[] {
+    return this.#visit?.display.events ?? [];
+  }
+
+  /** Begins a lesson where a link says. `events` are those that the page kept of it before a reload. */
+  reopen(place: Start & { readonly name: string }, events: readonly TimedLessonEvent[]): void {
+    // The link has the predictions, and they are marked again.
+    const kept = events.filter(({ type }) => !['predicted', 'summary', 'end'].includes(type));
+    this.#begin(this.#find(place.name), { ...place, earlier: { events: kept } });
   }
 
   /** Aborts the lesson and resolves with its outcome, or with null if it produced none or never started. */
@@ -183,7 +205,6 @@ export class LessonController {
     lesson: Lesson,
     { step = 1, predictions = {}, isWorkshop = false, earlier }: Start,
   ): Visit {
-    this.#left = null;
     this.#visit?.ending.abort();
     // Fall back to step 1 if the step does not exist: a saved URL may predate an edit to the lesson.
     const firstStep = lesson.steps[step - 1] ? step : 1;
@@ -201,20 +222,36 @@ export class LessonController {
     return this.#visit;
   }
 
+  #continue(): void {
+    const left = this.#left;
+    if (!left) return;
+    this.#left = null;
+    this.#keepPlace(false);
+    this.#begin(left.lesson, left);
+  }
+
   #leave(): void {
     if (!this.#visit) return;
-    const { lesson, display, ending, isWorkshop } = this.#visit;
-    const { step, isOver } = this.#state;
+    this.#keepPlace(true);
+    this.#visit.ending.abort();
+    this.#visit = null;
+    this.#changed();
+  }
+
+  /** Notes where the open lesson can be continued. One that was opened by a slip must not displace the one before. */
+  #keepPlace(isLeaving: boolean): void {
+    if (!this.#visit) return;
+    const { lesson, display, next, isWorkshop } = this.#visit;
+    const { step, isOver, report } = this.#state;
+    if (report !== null) this.#finished = { name: lesson.name, title: lesson.title, report };
     const { events, predictions, votes } = display.transcript;
     // A copy of the events, because those of the visit are about to end with "stopped".
     const earlier = { events: [...events], predictions, votes };
     // Between two lessons of the workshop, the place to continue is the start of the next one.
-    if (!isOver) this.#left = { lesson, step, isWorkshop, earlier };
-    else if (isWorkshop && this.#visit.next)
-      this.#left = { lesson: this.#visit.next, step: 1, isWorkshop };
-    ending.abort();
-    this.#visit = null;
-    this.#changed();
+    if (isOver)
+      this.#left = isLeaving && isWorkshop && next ? { lesson: next, step: 1, isWorkshop } : null;
+    else if (step > 1 || (isLeaving && !this.#left))
+      this.#left = { lesson, step, isWorkshop, earlier };
   }
 
   #run({ lesson, display, ending: { signal }, firstStep }: Visit): Promise<LessonOutcome> {
@@ -226,8 +263,10 @@ export class LessonController {
   /** Begins the next lesson of the course, or leaves after the last one. */
   #beginNext(): void {
     const { next, isWorkshop } = this.#visit ?? {};
-    if (next) this.#begin(next, { isWorkshop });
-    else this.#leave();
+    if (next) {
+      this.#keepPlace(false);
+      this.#begin(next, { isWorkshop });
+    } else this.#leave();
   }
 
   #find(name: string): Lesson {
@@ -243,6 +282,10 @@ export class LessonController {
 
   #current(): ControllerState {
     const lessons = this.#options.lessons.map(({ name, title, track }) => ({ name, title, track }));
+    const kept = {
+      ...(this.#left && { left: { title: this.#left.lesson.title, step: this.#left.step } }),
+      ...(this.#finished && { finished: this.#finished }),
+    };
     if (!this.#visit)
       return {
         lessons,
@@ -253,7 +296,7 @@ export class LessonController {
         card: null,
         notes: [],
         report: null,
-        ...(this.#left && { left: { title: this.#left.lesson.title, step: this.#left.step } }),
+        ...kept,
       };
     const { lesson, display, firstStep, isWorkshop } = this.#visit;
     const isOver = display.events.at(-1)?.type === 'end';
@@ -273,6 +316,7 @@ export class LessonController {
       card: display.card,
       notes,
       report: isOver ? renderLessonReport(display.events) : null,
+      ...kept,
     };
   }
 }

@@ -30,6 +30,10 @@ interface DisplayOptions {
   readonly onEvent?: ((event: TimedLessonEvent) => void) | undefined;
 }
 
+/** The presenter's own notice says "You". */
+const viewersDetour =
+  'The presenter has changed the cluster, so the picture may not match the text.';
+
 export class LessonDisplay implements LessonUi {
   readonly pausesAfterSteps = true;
   transcript: LessonTranscript;
@@ -71,8 +75,10 @@ export class LessonDisplay implements LessonUi {
     });
     if (!card) return null;
     // Hide feedback in multiple-choice steps, because an unmet condition can give away the answer.
-    const news = card.choices.length > 0 ? [] : card.news;
-    return { ...card, actions: [], news };
+    const news = card.choices.length > 0 ? [] : [...card.news];
+    if (card.phase === 'asking' && card.choices.length > 0 && votes.isClosed)
+      news.push({ text: 'The vote is closed.', isAlert: false });
+    return { ...card, actions: [], news, ...(card.detour && { detour: viewersDetour }) };
   }
 
   get #isVoteOpen(): boolean {

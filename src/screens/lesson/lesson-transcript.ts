@@ -11,7 +11,8 @@ import { Predictions, type PredictionsByStep, scoreOf } from './predictions.ts';
 /** The lessons that can be taken, in their order. */
 export type Course = readonly Pick<Lesson, 'name' | 'title' | 'track'>[];
 
-export type LessonRecord = Pick<LessonTranscript, 'events' | 'predictions' | 'votes'>;
+export type LessonRecord = Pick<LessonTranscript, 'events'> &
+  Partial<Pick<LessonTranscript, 'predictions' | 'votes'>>;
 
 export class LessonTranscript {
   readonly events: TimedLessonEvent[];

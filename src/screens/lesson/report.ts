@@ -10,10 +10,7 @@ import { proseBlocks } from './prose.ts';
 export function renderLessonReport(events: readonly TimedLessonEvent[]): string {
   const blocks: MarkdownBlock[] = [];
   let place: Place = { step: null, predictions: [] };
-  const isContinuation = (event?: TimedLessonEvent) =>
-    event?.type === 'lesson' && event.isContinued;
-  for (const [at, event] of events.entries()) {
-    if (event.type === 'end' && isContinuation(events[at + 1])) continue;
+  for (const event of lessonsIn(events).flat()) {
     if (event.type === 'lesson' && !event.isContinued) place = { step: null, predictions: [] };
     if (event.type === 'step') place.step = event;
     place.predictions.push(...[event].filter((one) => one.type === 'predicted'));
@@ -24,6 +21,29 @@ export function renderLessonReport(events: readonly TimedLessonEvent[]): string 
     blocks.push(...added);
   }
   return toMarkdown(blocks);
+}
+
+/** Returns the events of each lesson. One that was continued stays in one piece, even if another came in between. */
+function lessonsIn(events: readonly TimedLessonEvent[]): TimedLessonEvent[][] {
+  const lessons: TimedLessonEvent[][] = [];
+  let current: TimedLessonEvent[] = [];
+  for (const event of events) {
+    if (event.type === 'lesson') {
+      const earlier = event.isContinued ? furthestOf(lessons, event.name) : undefined;
+      if (earlier?.at(-1)?.type === 'end') earlier.pop();
+      current = earlier ?? [];
+    }
+    if (!lessons.includes(current)) lessons.push(current);
+    current.push(event);
+  }
+  return lessons;
+}
+
+/** Finds the latest run of a lesson, but passes over those that a slip has opened and that never left step 1. */
+function furthestOf(lessons: readonly TimedLessonEvent[][], name: string) {
+  const runs = lessons.filter(([first]) => first?.type === 'lesson' && first.name === name);
+  const hasMoved = (event: TimedLessonEvent) => event.type === 'step' && event.number > 1;
+  return runs.findLast((run) => run.some(hasMoved)) ?? runs.at(-1);
 }
 
 /** The context for rendering an event: the current step and the predictions so far. */

@@ -47,6 +47,13 @@ const losses =
 /** The causes that can lead to an election although the leader reaches a majority. */
 const disturbances = /^((link|disk)Changed|transferStarted|resumed|became(Pre)?Candidate)$/;
 
+/** True for the kill with which a failed `add` ends its new node. The removal that follows says why. */
+function isRollback(events: readonly ClusterEvent[], at: number): boolean {
+  const { event, node } = events[at] ?? {};
+  const next = event === 'killed' && events.find((one, later) => later > at && one.node === node);
+  return next ? next.reason?.type === 'addFailed' : false;
+}
+
 type Kinds = readonly Observation['kind'][];
 const observedCauses: Kinds = [
   'unreachable',
@@ -104,7 +111,7 @@ export class EpisodeBuilder {
     for (const [at, event] of view.events.entries()) {
       this.#clockMs += speed * msBetween(view.events[at - 1] ?? event, event);
       speed = event.speed ?? speed;
-      if (this.#isCause(event)) this.#takeCause(event);
+      if (this.#isCause(event) && !isRollback(view.events, at)) this.#takeCause(event);
       if (event.reason?.type === 'observation') this.#takeObservation(event, event.reason);
       else if (event.voters) this.#takeMembers(event);
       else this.#takeEffect(event);

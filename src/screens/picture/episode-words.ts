@@ -60,7 +60,7 @@ export function causeSentence(
 
 function actionOf(events: Events, past: PastCluster): Action | undefined {
   const [{ event, node, target, fault = 'ok', file, reason, text, unpersisted }] = events;
-  if (reason?.type === 'diskHung') return undefined;
+  if (reason?.type === 'diskHung' || reason?.type === 'addFailed') return undefined;
   if (event === 'linkChanged') return linkAction(events, past);
   if (isEndOfCluster(events[0])) return ['stopped', 'the cluster'];
   const isAll = events.length > 2 && events.length === past.members.length;

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { NodeView } from '../../../src/core/control/index.ts';
 import { LocalCluster } from '../../../src/engines/cluster/index.ts';
+import { episodesOf } from '../../../src/screens/picture/index.ts';
 import { clusterPorts } from '../../helpers/ports.ts';
 import { temporaryFolder } from '../../helpers/resources.ts';
 import { steadyTiming } from '../../helpers/timing.ts';
@@ -93,4 +94,21 @@ test('cluster.add() leaves no extra node behind when it fails for lack of a quor
   await assert.rejects(cluster.add(), /n2 and n3 are not answering/);
   await cluster.waitUntil((view) => view.nodes.length === 3, waitTimeoutMs, 'three nodes');
   assert.deepEqual(othersThan(cluster), ['n1', 'n2', 'n3']);
+});
+
+test('an add that finds no leader is told as a failed add, and not as a kill or a removal', async () => {
+  await using cluster = await LocalCluster.start({ ...steadyTiming, port: 0 });
+  await cluster.waitForReady();
+  await cluster.dispatch({ type: 'speed', factor: 0 });
+  const failure = cluster.add().then(
+    () => 'added',
+    (error) => error.message,
+  );
+  // The new node has yet to open its disk and start its thread.
+  await cluster.waitUntil((view) => view.nodes.length === 4, waitTimeoutMs, 'a fourth node');
+  await cluster.pause('leader');
+  const why = await failure;
+  const told = episodesOf(cluster.view(), true).map(({ lines }) => lines[0]?.text);
+  assert.equal(told.at(-1), `n4 could not be added: ${why}.`);
+  assert.doesNotMatch(told.join(), /killed|removed/);
 });

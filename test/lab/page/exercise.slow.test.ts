@@ -158,6 +158,8 @@ test('typed tables outlast the other buttons, Back and a reload', options, async
 
   const unfinished = `${typed}\nd: 1 x`;
   await editor(page).fill(unfinished);
+  await page.locator('.table-card').getByRole('button').first().click();
+  assert.equal(await editor(page).inputValue(), unfinished);
   await page.reload();
   assert.equal(await editor(page).inputValue(), unfinished);
   await button(page, 'Figure 7').click();

@@ -98,6 +98,18 @@ test(
   },
 );
 
+test('m cuts the leader off, which takes a write that it cannot commit', options, async () => {
+  await tui.untilReady();
+  const id = tui.leader();
+  await tui.waitForScreen(/UNCERTAIN/, 'm');
+  await tui.perform('heal', 'h');
+  await tui.until(() => happened('truncated', id));
+  await tui.untilReady();
+  tui.press('Escape');
+  await tui.waitForScreen(/^(?!.*╭ Client)/s);
+  await tui.select('n1');
+});
+
 test(
   "pressing D opens a menu that sets a node's disk to slow or back to normal",
   options,

@@ -49,6 +49,7 @@ for (const [kind, step] of Object.entries({ played: write, discussed: question }
       [detour, isOpen],
       ['You ran "kill n3", so the picture may not match the text.', true],
     );
+    assert.match(controller.viewerState(voter).card?.detour ?? '', /^The presenter has changed/);
     controller.vote(voter, 1, 1);
     press();
     const answered = await offers('finish');
@@ -105,6 +106,7 @@ test('Back leaves a vote closed, and Repeat then starts one that does not score'
   controller.take({ type: 'ask', request: 'back' });
   await offers('see what happens');
   assert.equal(controller.viewerState(voter).card?.isOpen, false);
+  assert.equal(controller.viewerState(voter).card?.news[0]?.text, 'The vote is closed.');
   assert.throws(() => controller.vote(voter, 1, 1), /closed/);
   controller.take({ type: 'ask', request: 'repeat' });
   await cardWith(controller, () => controller.viewerState(voter).card?.isOpen);
@@ -347,6 +349,55 @@ test('a lesson that was left continues at the same step, with its votes and its 
   await offers('next lesson: election');
   controller.take({ type: 'leave' });
   assert.deepEqual(controller.state().left, { title: 'election', step: 1 });
+});
+
+test('a slip in the list of lessons keeps the place, the votes and the report of the one that was open', async (t) => {
+  const { controller, press, offers } = open(t, [], question);
+  await offers('next');
+  press();
+  await offers('see what happens');
+  controller.vote(voter, 2, 1);
+  for (const name of ['election', 'basics']) {
+    controller.take({ type: 'begin', name });
+    assert.equal((await offers('next')).number, 1);
+    assert.deepEqual(controller.state().left, { title: 'basics', step: 2 });
+  }
+  controller.take({ type: 'continue' });
+  const { number, choices } = await offers('see what happens');
+  assert.deepEqual([number, choices[1]?.votes, controller.state().left], [2, 1, undefined]);
+});
+
+test('the report of a finished lesson outlasts the start of the next, and viewers do not get it', async (t) => {
+  const { controller, press, offers } = open(t, question);
+  for (const offer of ['see what happens', 'finish']) {
+    await offers(offer);
+    press();
+  }
+  await offers('next lesson: election');
+  const { report } = controller.state();
+  press();
+  assert.equal(controller.state().current, 'election');
+  assert.deepEqual(controller.state().finished, { name: 'basics', title: 'basics', report });
+  assert.equal(controller.viewerState(voter).finished, null);
+});
+
+test('a lesson that is reopened with its events has the earlier steps in its report, and scores them once', async (t) => {
+  const { controller, press, offers } = open(t, question, question);
+  await offers('see what happens');
+  controller.take({ type: 'predict', choice: 0 });
+  press();
+  await offers('next: S');
+  press();
+  await offers('see what happens');
+  const { step, predictions } = controller.state();
+  controller.reopen({ name: 'basics', step, predictions }, structuredClone(controller.events));
+  await cardWith(controller, () => controller.events.filter(({ type }) => type === 'step')[2]);
+  for (const offer of ['see what happens', 'finish']) {
+    await offers(offer);
+    press();
+  }
+  await offers('next lesson: election');
+  assert.match(controller.state().report ?? '', /Step 1: .*continued.*Step 2: .* of 1 prediction/s);
 });
 
 test("a lesson learns neither the secrets in the student's own commands nor the replies to them", () => {

@@ -95,3 +95,15 @@ test('a page that is told of the end of its cluster says so, and stops connectin
     assert.match(String(user.texts('.trouble')), /^The cluster has ended\. /);
     assert.equal(server.sockets.length, 1);
   }));
+
+test('after ":", the line keeps the keys until its transaction has ended', () =>
+  withLivePage(healthy(), async (user) => {
+    const hasKeys = () => user.find(input) === user.find(input).ownerDocument.activeElement;
+    await user.press(':');
+    const states = [];
+    for (const line of ['multi', 'incr a', 'exec']) {
+      await type(user, line);
+      states.push(hasKeys());
+    }
+    assert.deepEqual(states, [true, true, false]);
+  }));

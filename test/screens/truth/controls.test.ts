@@ -73,7 +73,7 @@ test('the buttons of the dashboard write, break and change the speed, or say why
     ]);
     await server.show({ ...change(cluster, 'n1', { state: 'dead' }), speed: 0, cluster: 'blue' });
     assert.deepEqual(user.texts('h1'), ['blue No leader']);
-    assert.deepEqual(user.texts('[aria-disabled=true]'), ['Kill leader', 'Minority write']);
+    assert.deepEqual(user.texts('[aria-disabled=true]'), ['Kill leader']);
     await user.click('Kill leader');
     assert.deepEqual(user.texts('.note.failure'), ['there is no leader']);
     await user.click('Write once', 'Step', 'Resume time');

@@ -7,6 +7,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { DocumentServer, pageDocument } from '../../../src/screens/web/index.ts';
+import { until } from '../../helpers/leto.ts';
 import { type CleanupScope, endWithTest } from '../../helpers/resources.ts';
 import { missing } from '../../helpers/tools.ts';
 import { newPage, openBrowser } from './browser.ts';
@@ -63,7 +64,7 @@ test(
     assert.ok(answer && column && answer.y + answer.height <= column.y + column.height);
     await page.getByLabel('Go to a time').press('Home');
     await button('Continue from here').click();
-    await page.waitForFunction('history.state !== null');
+    await until(() => page.evaluate('history.state !== null'));
     await page.reload();
     assert.equal(await branches(), 2);
     await page.getByLabel('Lesson').selectOption('quiz');

@@ -419,7 +419,7 @@ test(
   },
 );
 
-test('two clicks write to a minority and to the majority', options, async (t) => {
+test('the buttons write to a minority, and then to the majority', options, async (t) => {
   const { cluster, page } = await open(t);
   await cluster.waitForReady(clusterTimeoutMs);
   const { leader } = cluster.status();
@@ -432,4 +432,16 @@ test('two clicks write to a minority and to the majority', options, async (t) =>
   await client.getByText('OK', { exact: true }).waitFor();
   await client.getByText('UNCERTAIN').waitFor();
   assert.notEqual(cluster.status().leader, leader);
+});
+
+test('the command line recalls its earlier lines after a reload', options, async () => {
+  const { page } = await show();
+  const line = page.getByRole('textbox');
+  await select(page, 'n1');
+  await line.fill('echo before');
+  await line.press('Enter');
+  await page.reload();
+  await select(page, 'n1');
+  await line.press('ArrowUp');
+  assert.equal(await line.inputValue(), 'echo before');
 });

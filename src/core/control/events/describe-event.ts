@@ -47,7 +47,9 @@ export function describeEvent(id: NodeId | null, event: RawEvent): string {
     case 'observed':
       return event.reason.message;
     case 'removed':
-      return `${node} was removed from the cluster; its data stays on disk, so it can rejoin`;
+      return 'reason' in event
+        ? `${node} could not be added: ${event.reason.message}`
+        : `${node} was removed from the cluster; its data stays on disk, so it can rejoin`;
     case 'paused':
       return `${node} is paused: it runs no timers, handles no messages and serves no clients`;
     case 'linkChanged':

@@ -73,6 +73,11 @@ export type LifecycleEvent =
     }
   | { readonly type: 'restarted' }
   | { readonly type: 'removed' }
+  /** A new node is taken out again, because it could not become a member. */
+  | {
+      readonly type: 'removed';
+      readonly reason: { readonly type: 'addFailed'; readonly message: string };
+    }
   | { readonly type: 'paused' }
   | { readonly type: 'resumed' }
   | ({ readonly type: 'linkChanged' } & LinkChange)

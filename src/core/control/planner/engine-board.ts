@@ -42,11 +42,15 @@ export function publishSpeed(board: EngineBoard, speed: number): void {
   board.record(null, { type: 'speedChanged', speed });
 }
 
-/** Removes a node from the view, with its faults: a later node with this id starts healthy. */
-export function publishRemoval(board: EngineBoard, id: NodeId): void {
+/**
+ * Removes a node from the view, with its faults: a later node with this id starts healthy. `whyNotAdded`
+ * says why a new node never became a member.
+ */
+export function publishRemoval(board: EngineBoard, id: NodeId, whyNotAdded?: string): void {
   publishDisk(board, { type: 'disk', node: id, fault: { type: 'ok' } });
   const links = board.view.links.filter(({ from, to }) => from !== id && to !== id);
   board.publish({ type: 'links', links });
   board.publish({ type: 'nodeRemoved', id });
-  board.record(id, { type: 'removed' });
+  if (whyNotAdded === undefined) board.record(id, { type: 'removed' });
+  else board.record(id, { type: 'removed', reason: { type: 'addFailed', message: whyNotAdded } });
 }

@@ -114,7 +114,7 @@ function Band(props: BandProps): ReactNode {
   const [isDismissed, setDismissed] = useState(false);
   if (hasLesson && isDismissed) setDismissed(false);
   const left = present?.state().lessons?.left;
-  if (left && mayAct && !onReturn && !isDismissed) {
+  if (left && !hasLesson && mayAct && !onReturn && !isDismissed) {
     const onContinue = () => present.teach({ type: 'continue' });
     return (
       <LeftLesson

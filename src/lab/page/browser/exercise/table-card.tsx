@@ -27,9 +27,11 @@ export function TableCard(props: TableCardProps): ReactNode {
     if (one.mistake !== null) setEditing(true);
     choose(one.table, one.number);
   };
+  // While the text has a mistake, the figure is not the reader's table, and a mark would replace their text.
+  const onCrash = mistake === null ? toggleCrash : () => setEditing(true);
   return (
     <section className="table-card" aria-label="The table" data-stale={mistake !== null}>
-      <TableFigure {...{ solution, shown }} onCrash={toggleCrash} />
+      <TableFigure {...{ solution, shown, onCrash }} />
       {table.ignored.length > 0 && <p className="ignored">{ignoredText(table.ignored)}</p>}
       {isEditing && (
         <div className="editor">

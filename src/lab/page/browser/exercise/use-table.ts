@@ -100,8 +100,8 @@ export function useTable(first: ReadTable, place: Places<ExerciseView>): TableSt
     );
     const table = { ...linked, crashed, ignored: [] };
     if (!own) place.replace({ link: toTableLink(table), view: null });
-    // The mark is set by writing the text anew, which would drop remarks and unfinished rows.
-    else if (own.mistake !== null || own.table.ignored.length > 0) choose(table);
+    // The mark is set by writing the text anew, which would drop remarks.
+    else if (own.table.ignored.length > 0) choose(table);
     else change(unedited(table));
   };
   const edit = (text: string) => change(readOr(shown.table, text));

@@ -32,7 +32,6 @@ export function quickButtons(view: ClusterView): ClusterButton[] {
     view.links.length > 0
       ? { label: 'Heal', action: 'heal', obstacle: null }
       : partitionButton(view),
-    { label: 'Minority write', action: 'minorityWrite', obstacle: minorityWriteObstacle(view) },
   ]);
 }
 
@@ -43,6 +42,7 @@ export function rareButtons(view: ClusterView): ClusterButton[] {
     tip: 'restart all dead nodes',
   } as const;
   return supported(view, [
+    { label: 'Minority write', action: 'minorityWrite', obstacle: minorityWriteObstacle(view) },
     { label: 'Split vote', action: 'align', obstacle: splitObstacle(view) },
     { label: 'Add node', action: 'add', obstacle: addObstacle(view) },
     { label: 'Restart all', action: 'restart', own, obstacle: noneDead },

@@ -3,10 +3,18 @@
 const linesMax = 100;
 
 export class LineHistory {
-  #lines: readonly string[] = [];
+  #lines: readonly string[];
   /** How many lines back the user has gone. 0 is the draft, the line that was being typed. */
   #offset = 0;
   #draft = '';
+
+  constructor(lines: readonly string[]) {
+    this.#lines = lines;
+  }
+
+  get lines(): readonly string[] {
+    return this.#lines;
+  }
 
   /** Ends the browsing. Null stands for a line that must not be kept. */
   add(line: string | null): void {

@@ -10,6 +10,8 @@ import { LineHistory } from './line-history.ts';
 interface Kept {
   readonly session: CommandSession;
   readonly history: LineHistory;
+  /** Stores what must outlast a reload. */
+  readonly save: () => void;
   /** Where the session was last used. */
   readonly place: { course?: string; step?: string };
 }
@@ -24,13 +26,14 @@ const stored = v.pipe(
     database: v.nullable(v.string()),
     transactions: v.array(v.string()),
     isLoggedIn: v.boolean(),
+    lines: v.array(v.string()),
   }),
 );
 
 export function useCommandSession(cluster: ShownCluster, connect: Connect) {
   const kept = keptByConnect.get(connect) ?? newSession(connect);
   keptByConnect.set(connect, kept);
-  const { session, history, place } = kept;
+  const { session, history, save, place } = kept;
   const { course, lessons } = cluster.state();
   const step = lessons?.current == null ? '' : `${lessons.current} ${lessons.step}`;
   useEffect(() => {
@@ -40,20 +43,25 @@ export function useCommandSession(cluster: ShownCluster, connect: Connect) {
     Object.assign(place, { course, step });
   }, [session, place, course, step]);
   const { subscribe, exchanges } = session.transcript;
-  return { session, history, exchanges: useSyncExternalStore(subscribe, exchanges) };
+  return { session, history, save, exchanges: useSyncExternalStore(subscribe, exchanges) };
 }
 
 /** A reload closes the connections, so the next session must know what they held. */
 function newSession(connect: Connect): Kept {
   const session = new CommandSession(connect);
+  let history = new LineHistory([]);
   withStorage((storage) => {
     const held = v.safeParse(stored, storage.getItem(storageKey));
-    if (held.success) session.resume(held.output);
+    if (!held.success) return;
+    session.resume(held.output);
+    history = new LineHistory(held.output.lines);
   });
-  session.transcript.subscribe(() =>
-    withStorage((storage) => storage.setItem(storageKey, JSON.stringify(session.held))),
-  );
-  return { session, history: new LineHistory(), place: {} };
+  const save = () => {
+    const held = { ...session.held, lines: history.lines };
+    withStorage((storage) => storage.setItem(storageKey, JSON.stringify(held)));
+  };
+  session.transcript.subscribe(save);
+  return { session, history, save, place: {} };
 }
 
 function withStorage(use: (storage: Storage) => void): void {

@@ -10,6 +10,7 @@ import { variables } from '../variables.ts';
 import { CardView } from './card-view.tsx';
 import { ChoiceList, rebuttalTurns } from './choice-list.tsx';
 import { ClassBar } from './class-bar.tsx';
+import { downloadReport } from './download-report.ts';
 import { ProseView } from './prose-view.tsx';
 import { useFittedText } from './use-fitted-text.ts';
 import { useVoter } from './use-voter.ts';
@@ -89,7 +90,7 @@ function Panel(props: LessonPanelProps & { lessons: ControllerState }): ReactNod
         )}
         <Extra name="more" text="Why not the others?" onPress={showNextRebuttal} />
         <Extra name="dashboard" text="Back to the slide" onPress={onShowSlide} />
-        {lessons.report !== null && <ReportButton name={`${current}.md`} text={lessons.report} />}
+        <ReportButton {...lessons} />
         {audience?.role === 'presenter' && card && (
           <ClassBar
             audience={audience}
@@ -237,18 +238,13 @@ function Buttons({ card, actions, onTake }: ButtonsProps): ReactNode {
   ));
 }
 
-/** How long the blob URL is kept alive for the browser to start the download. */
-const downloadMsMax = 60_000;
-
-function ReportButton({ name, text }: { name: string; text: string }): ReactNode {
-  const download = () => {
-    const href = URL.createObjectURL(new Blob([text], { type: 'text/markdown' }));
-    Object.assign(document.createElement('a'), { href, download: name }).click();
-    setTimeout(() => URL.revokeObjectURL(href), downloadMsMax);
-  };
+/** The first step offers the report of the lesson before, whose end one press too many may have skipped. */
+function ReportButton({ current, step, report, finished }: ControllerState): ReactNode {
+  const offered = report === null ? step === 1 && finished : { name: current ?? '', report };
+  if (!offered) return null;
   return (
-    <button type="button" onClick={download}>
-      Download the report
+    <button type="button" onClick={() => downloadReport(offered)}>
+      {report === null ? 'Report of the last lesson' : 'Download the report'}
     </button>
   );
 }

@@ -3,6 +3,7 @@
 import { type ReactNode, useSyncExternalStore } from 'react';
 import { workshop, workshopIn } from '../../../lesson/index.ts';
 import type { TeachingCluster } from '../sources/shown-cluster.ts';
+import { downloadReport } from './download-report.ts';
 
 const groups = [
   { track: 'core', label: 'Core path, in this order' },
@@ -13,6 +14,7 @@ const groups = [
 /** The prefix of an option that takes a lesson as part of the workshop. No lesson's name has a slash. */
 const inWorkshop = 'workshop/';
 const continuing = '/continue';
+const reporting = '/report';
 
 export function LessonPicker({ cluster }: { cluster: TeachingCluster }): ReactNode {
   const { lessons, mayAct } = useSyncExternalStore(cluster.subscribe, cluster.state);
@@ -26,11 +28,19 @@ export function LessonPicker({ cluster }: { cluster: TeachingCluster }): ReactNo
         const name = currentTarget.value.replace(inWorkshop, '');
         const isWorkshop = name !== currentTarget.value;
         if (name === continuing) cluster.teach({ type: 'continue' });
+        else if (name === reporting && lessons.finished) downloadReport(lessons.finished);
         else cluster.teach(name === '' ? { type: 'leave' } : { type: 'begin', name, isWorkshop });
       }}
     >
       <option value="">{lessons.current === null ? 'Lessons' : 'Leave the lesson'}</option>
-      {lessons.left && <option value={continuing}>Continue at step {lessons.left.step}</option>}
+      {lessons.left && (
+        <option value={continuing}>
+          Continue at step {lessons.left.step}: {lessons.left.title}
+        </option>
+      )}
+      {lessons.finished && (
+        <option value={reporting}>Download the report: {lessons.finished.title}</option>
+      )}
       {groups.map(({ track, label }) => {
         const isWorkshop = track === 'workshop';
         const all = lessons.lessons;

@@ -42,7 +42,7 @@ interface CommandLineProps {
 export function CommandLine(props: CommandLineProps): ReactNode {
   const { node, cluster, connect, onSend } = props;
   const [line, setLine] = useState('');
-  const { session, history, exchanges } = useCommandSession(cluster, connect);
+  const { session, history, save, exchanges } = useCommandSession(cluster, connect);
   const field = useRef<HTMLInputElement>(null);
   const log = useRef<HTMLDivElement>(null);
   // True if a keyboard shortcut focused the input. It then loses focus after one command, as in the terminal UI.
@@ -70,11 +70,13 @@ export function CommandLine(props: CommandLineProps): ReactNode {
     const lines = commandsIn(line.split(lineBreak));
     if (lines.length === 0) return;
     onSend();
-    if (isForOneLine.current) field.current?.blur();
     history.add(lines.every((one) => shownClientLine(one) === one) ? line : null);
+    save();
     setLine('');
     if (log.current) log.current.scrollTop = 0;
     void runInTurn(lines, session, props);
+    // The next line of a transaction must not be taken for shortcuts.
+    if (isForOneLine.current && session.held.transactions.length === 0) field.current?.blur();
   };
   return (
     <form className="command-line" onSubmit={send}>

@@ -2,6 +2,7 @@
 
 import { thrownMessage } from '../../../../core/base/index.ts';
 import { toHistoryState } from './kept-branches.ts';
+import { toLessonState } from './kept-lesson.ts';
 import { toLessonLink } from './lesson-link.ts';
 import type { SimulatedCluster } from './simulated-cluster.ts';
 import { linkToShare } from './world-link.ts';
@@ -36,7 +37,8 @@ export function keepAddress(
   let isBehind = false;
   let isStopped = false;
   const write = async () => {
-    const [state, isLesson] = [toHistoryState(cluster), cluster.bookmark !== null];
+    const isLesson = cluster.bookmark !== null;
+    const state = isLesson ? toLessonState(cluster.lessonEvents) : toHistoryState(cluster);
     const fragment = await fragmentOf(cluster);
     // Do not overwrite a URL that the user has entered in the meantime.
     if (isStopped || location.hash !== hash) return;

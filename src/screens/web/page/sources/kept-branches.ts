@@ -22,7 +22,7 @@ interface KeptBranches {
 
 /** Returns null if the URL says it all. */
 export function toHistoryState(cluster: SimulatedCluster): KeptBranches | null {
-  if (cluster.bookmark || cluster.branches.length === 1) return null;
+  if (cluster.branches.length === 1) return null;
   const branches = cluster.branches.map((branch) => ({
     fromMs: branch.fromMs,
     recipe: branch === cluster.branch ? null : branch.world.recipe,

@@ -21,6 +21,7 @@ import {
   type Lesson,
   LessonController,
   type StudentAction,
+  type TimedLessonEvent,
 } from '../../../lesson/index.ts';
 import { type LineReply, lastReplyText, lineReplyOf } from '../../../picture/index.ts';
 import { SimulatedLessonCluster } from '../lesson/lesson-cluster.ts';
@@ -163,6 +164,14 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
 
   teach(request: ControllerRequest): void {
     this.#controller?.take(request);
+  }
+
+  get lessonEvents(): readonly TimedLessonEvent[] {
+    return this.#controller?.events ?? [];
+  }
+
+  reopenLesson(bookmark: LessonBookmark, events: readonly TimedLessonEvent[]): void {
+    this.#controller?.reopen(bookmark, events);
   }
 
   /** Rewinds the view to `ms` of simulated time on the current branch. */
