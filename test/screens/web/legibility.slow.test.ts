@@ -1,6 +1,6 @@
 /**
- * Checks that every lesson step and every dialog is legible on the screens with the least room, and that the checks
- * find what they should. legibility.nightly.test.ts has all themes and sizes.
+ * Checks that the dashboard, the dialogs and some hard slides are legible on the screens with the least room, and that
+ * the checks find what they should. legibility.nightly.test.ts has all themes and sizes.
  */
 
 import assert from 'node:assert/strict';
@@ -23,13 +23,7 @@ import { illegibleTexts } from './legible-text.ts';
 import { outOfSight, untilFitted } from './measure-page.ts';
 import { nextRest } from './presenting.ts';
 import { allScreens, Sweep, tightScreens, usual } from './sweep.ts';
-import {
-  lessonTexts,
-  openStill,
-  sweepDashboard,
-  sweepLesson,
-  troubledWorld,
-} from './swept-pages.ts';
+import { openStill, sweepDashboard, sweepLesson, troubledWorld } from './swept-pages.ts';
 
 const options = { skip: missing('chromium'), timeout: 300_000 };
 const scope = fileScope();
@@ -141,18 +135,6 @@ test('a sweep finds a page that never rests, and one that scrolls sideways', opt
     'here: the page scrolls sideways (light 390x664)',
   ]);
 });
-
-for (const name of Object.keys(lessonTexts)) {
-  test(
-    `each step of the lesson ${name} is legible on a phone and on projectors`,
-    options,
-    async (t) => {
-      const sweep = new Sweep(tightScreens);
-      await sweepLesson(sweep, await openDocument(t, `#lesson=${name}`), { name, isRight: false });
-      assert.deepEqual(sweep.faults, []);
-    },
-  );
-}
 
 test(
   'a step whose labels only just lack room comes to rest on every screen',
