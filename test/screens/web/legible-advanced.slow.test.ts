@@ -1,3 +1,3 @@
 import { testLegibleLessons } from './legible-lessons.ts';
 
-testLegibleLessons({ isCore: false });
+testLegibleLessons('advanced', 'the screens with the least room');

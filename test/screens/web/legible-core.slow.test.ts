@@ -1,3 +1,3 @@
 import { testLegibleLessons } from './legible-lessons.ts';
 
-testLegibleLessons({ isCore: true });
+testLegibleLessons('core', 'the screens with the least room');

@@ -1,0 +1,3 @@
+import { testLegibleLessons } from './legible-lessons.ts';
+
+testLegibleLessons('advanced', 'every screen');
