@@ -14,6 +14,7 @@ export {
   type ControllerRequest,
   type ControllerState,
   LessonController,
+  type LessonProgress,
 } from './lesson-controller.ts';
 export { LessonDisplay } from './lesson-display.ts';
 export type {

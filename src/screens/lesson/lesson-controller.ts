@@ -12,7 +12,7 @@ import type { LessonCluster, LessonRequest } from './lesson-environment.ts';
 import type { LessonOutcome, TimedLessonEvent } from './lesson-events.ts';
 import type { LessonPace } from './lesson-pace.ts';
 import type { Course, LessonRecord } from './lesson-transcript.ts';
-import type { PredictionsByStep } from './predictions.ts';
+import { Predictions, type PredictionsByStep } from './predictions.ts';
 import { renderLessonReport } from './report.ts';
 import { runLesson } from './run-lesson.ts';
 import { workshopIn } from './workshop.ts';
@@ -65,6 +65,13 @@ export type ControllerRequest =
   /** Goes on with the lesson that was left, at the same step and with its report, the student's score and the class's votes. */
   | { readonly type: 'continue' }
   | ViewerRequest;
+
+/** What a link to a lesson leaves out. */
+export interface LessonProgress {
+  readonly events: readonly TimedLessonEvent[];
+  /** The student's choice in the current step, which may not have been played yet. */
+  readonly chosen: number | null;
+}
 
 interface FinishedLesson {
   readonly name: string;
@@ -166,16 +173,17 @@ export class LessonController {
     return outcome;
   }
 
-  /** What has happened in the open lesson. */
-  get events(): readonly TimedLessonEvent[] {
-    return this.#visit?.display.events ?? [];
+  get progress(): LessonProgress {
+    const { events = [], predictions } = this.#visit?.display.transcript ?? {};
+    return { events, chosen: predictions?.chosen ?? null };
   }
 
-  /** Begins a lesson where a link says. `events` are those that the page kept of it before a reload. */
-  reopen(place: Start & { readonly name: string }, events: readonly TimedLessonEvent[]): void {
+  /** Begins a lesson where a link says. The page has kept its progress through a reload. */
+  reopen(place: Start & { readonly name: string }, { events, chosen }: LessonProgress): void {
     // The link has the predictions, and they are marked again.
     const kept = events.filter(({ type }) => !['predicted', 'summary', 'end'].includes(type));
-    this.#begin(this.#find(place.name), { ...place, earlier: { events: kept } });
+    const predictions = new Predictions(chosen === null ? [] : [[place.step ?? 1, chosen]]);
+    this.#begin(this.#find(place.name), { ...place, earlier: { events: kept, predictions } });
   }
 
   /** Aborts the lesson and resolves with its outcome, or with null if it produced none or never started. */

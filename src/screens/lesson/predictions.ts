@@ -12,13 +12,18 @@ export type PredictionsByStep = Readonly<Record<number, number>>;
 export class Predictions {
   readonly #counted = new Map<number, number>();
   /** The latest choice in each step, which the step shows again after Back or a restore. */
-  readonly #chosen = new Map<number, number>();
+  readonly #chosen: Map<number, number>;
   /** The steps whose answer the student may have seen, so that a new choice no longer counts. */
   readonly #settled = new Set<number>();
   /** The steps whose prediction has been marked as right or wrong. */
   readonly #marked = new Set<number>();
   #step: LessonEventOf<'step'> | null = null;
   #isOpen = false;
+
+  /** `chosen` has choices that the student may still change. */
+  constructor(chosen: readonly (readonly [step: number, choice: number])[] = []) {
+    this.#chosen = new Map(chosen);
+  }
 
   /** True while the student can still pick or change a prediction for the current step. */
   get isOpen(): boolean {

@@ -381,7 +381,7 @@ test('the report of a finished lesson outlasts the start of the next, and viewer
   assert.equal(controller.viewerState(voter).finished, null);
 });
 
-test('a lesson that is reopened with its events has the earlier steps in its report, and scores them once', async (t) => {
+test('a lesson that is reopened with its events has the earlier steps in its report, and keeps its choices', async (t) => {
   const { controller, press, offers } = open(t, question, question);
   await offers('see what happens');
   controller.take({ type: 'predict', choice: 0 });
@@ -389,15 +389,22 @@ test('a lesson that is reopened with its events has the earlier steps in its rep
   await offers('next: S');
   press();
   await offers('see what happens');
+  controller.take({ type: 'predict', choice: 1 });
   const { step, predictions } = controller.state();
-  controller.reopen({ name: 'basics', step, predictions }, structuredClone(controller.events));
-  await cardWith(controller, () => controller.events.filter(({ type }) => type === 'step')[2]);
+  controller.reopen({ name: 'basics', step, predictions }, structuredClone(controller.progress));
+  await cardWith(
+    controller,
+    () => controller.progress.events.filter(({ type }) => type === 'step')[2],
+  );
   for (const offer of ['see what happens', 'finish']) {
     await offers(offer);
     press();
   }
   await offers('next lesson: election');
-  assert.match(controller.state().report ?? '', /Step 1: .*continued.*Step 2: .* of 1 prediction/s);
+  assert.match(
+    controller.state().report ?? '',
+    /Step 1: .*continued.*Step 2: .*1 of 2 predictions/s,
+  );
 });
 
 test("a lesson learns neither the secrets in the student's own commands nor the replies to them", () => {

@@ -7,7 +7,7 @@ import type { Lesson } from '../../lesson/index.ts';
 import { damagedLinkError, fieldsOfLink } from '../../picture/index.ts';
 import { SimulatedPage } from './panels/simulation.tsx';
 import { fromHistoryState } from './sources/kept-branches.ts';
-import { keptLessonEvents } from './sources/kept-lesson.ts';
+import { keptProgress } from './sources/kept-lesson.ts';
 import { fromLessonLink } from './sources/lesson-link.ts';
 import { type Branch, SimulatedCluster } from './sources/simulated-cluster.ts';
 import { SlicedReplay } from './sources/sliced-replay.ts';
@@ -68,7 +68,7 @@ async function open(fragment: string, lessons: readonly Lesson[]): Promise<Openi
   const fields = fieldsOfLink(fragment);
   if (!lesson && fields.size > 0 && !fields.has('world')) throw damagedLinkError();
   const cluster = new SimulatedCluster(null, lessons);
-  if (lesson) cluster.reopenLesson(lesson.bookmark, keptLessonEvents(history.state));
+  if (lesson) cluster.reopenLesson(lesson.bookmark, keptProgress(history.state));
   return { cluster, problem: lesson?.problem ?? null };
 }
 

@@ -38,7 +38,7 @@ export function keepAddress(
   let isStopped = false;
   const write = async () => {
     const isLesson = cluster.bookmark !== null;
-    const state = isLesson ? toLessonState(cluster.lessonEvents) : toHistoryState(cluster);
+    const state = isLesson ? toLessonState(cluster.lessonProgress) : toHistoryState(cluster);
     const fragment = await fragmentOf(cluster);
     // Do not overwrite a URL that the user has entered in the meantime.
     if (isStopped || location.hash !== hash) return;
@@ -59,7 +59,7 @@ export function keepAddress(
     if (waiting === 'routine' && deeds === written?.deeds) return;
     const actionsKey = actionsKeyOf(cluster);
     // Update the URL after a user action and, outside lessons, after events such as an election, but not heartbeats.
-    const news = cluster.bookmark ? actionsKey : `${actionsKey} ${lastEventOf(cluster)}`;
+    const news = `${actionsKey} ${cluster.bookmark ? cluster.lessonProgress?.chosen : lastEventOf(cluster)}`;
     if (written === null ? actionsKey === untouched : news === written.news) return;
     written = { news, deeds };
     waiting = 'all';

@@ -20,8 +20,8 @@ import {
   type ControllerRequest,
   type Lesson,
   LessonController,
+  type LessonProgress,
   type StudentAction,
-  type TimedLessonEvent,
 } from '../../../lesson/index.ts';
 import { type LineReply, lastReplyText, lineReplyOf } from '../../../picture/index.ts';
 import { SimulatedLessonCluster } from '../lesson/lesson-cluster.ts';
@@ -166,12 +166,12 @@ export class SimulatedCluster implements ShownCluster, TeachingCluster {
     this.#controller?.take(request);
   }
 
-  get lessonEvents(): readonly TimedLessonEvent[] {
-    return this.#controller?.events ?? [];
+  get lessonProgress(): LessonProgress | null {
+    return this.#controller?.progress ?? null;
   }
 
-  reopenLesson(bookmark: LessonBookmark, events: readonly TimedLessonEvent[]): void {
-    this.#controller?.reopen(bookmark, events);
+  reopenLesson(bookmark: LessonBookmark, progress: LessonProgress): void {
+    this.#controller?.reopen(bookmark, progress);
   }
 
   /** Rewinds the view to `ms` of simulated time on the current branch. */
