@@ -62,14 +62,14 @@ prompt shows the database and an open transaction. Buttons and background writes
 | After | What happens |
 | --- | --- |
 | SELECT, AUTH, HELLO | They hold at every node, and a new connection gets them again. A reload of the page ends the login. |
-| RAFT READS, RAFT FOLLOWER | They hold at that node, until the next step of a lesson. |
+| RAFT READS, RAFT FOLLOWER | They apply only to that node. Each step of a lesson clears them. |
 | MULTI, WATCH | A line goes to another node only if it names that node. If the connection is lost, lines are refused until DISCARD. |
 | BLPOP, SUBSCRIBE, an unanswered write | Later lines for that node follow on the same connection. To close it, press \`Esc\` in the terminal, or *Cancel* or \`Ctrl-C\` on the page. |
 
 The simulated cluster refuses transactions, subscriptions and other databases than 0.
 
 Pasted text does not count as keys: paste into a prompt, or paste a line that begins with \`:\`. A prompt takes the first
-line of a paste, and holds 4,096 characters. Some terminals do not mark pasted text. In those, the UI guesses that
+line of a paste, and says so if it is too long. Some terminals do not mark pasted text. In those, the UI guesses that
 characters which arrive together were pasted, so that a paste does not kill a node.
 
 ## Held messages

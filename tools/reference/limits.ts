@@ -298,7 +298,7 @@ const watching: readonly Row[] = [
     'Further votes in that time are refused.',
   ],
   [
-    'A line on the command line of the page or the terminal UI',
+    'A line on the command line of the page',
     bytes(limits.sessionLimits.lineBytesMax),
     'It is not sent.',
   ],
