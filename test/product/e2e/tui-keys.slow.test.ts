@@ -226,11 +226,12 @@ test(
     await speed(0);
     await tui.until(({ held }) => held.length > 0);
     await step();
-    const id = follower();
-    await tui.perform(`timeout ${id}`, ':', `timeout ${id}`, 'Enter');
-    await tui.waitForScreen(/\n n\d (refused|voted|is a candidate) /, 'f');
+    // A mere timeout would not do: a node does not report a refusal that repeats one of the last seconds.
+    await tui.perform('kill leader', 'L');
+    await tui.waitForScreen(/\n n\d asks for PreVotes /, 'f');
     await tui.perform('speed 1', 'S');
     await speed(1);
+    await tui.perform('restart n\\d', 'r');
   },
 );
 
