@@ -16,7 +16,8 @@ const concurrency = Math.min(Math.ceil(1.5 * availableParallelism()), 16);
 const preparations: Readonly<Record<string, RegExp>> = {
   'tools/install.mjs test': /\.(slow|nightly)\.test\.ts$/,
   'tools/declarations.mjs': /^product\/(docs|package)\/.*\.(slow|nightly)\.test\.ts$/,
-  'tools/install.mjs tools/site': /^product\/docs\/(api|site|site-build)\.slow\.test\.ts$/,
+  'tools/install.mjs tools/site':
+    /^product\/docs\/(api|site|site-build)\.(slow|nightly)\.test\.ts$/,
 };
 
 /**

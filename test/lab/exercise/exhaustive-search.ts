@@ -4,7 +4,7 @@
 
 /** For each node, the terms of its entries. */
 type Table = readonly (readonly number[])[];
-type Size = { nodes: number; entries: number; terms: number };
+export type Size = { nodes: number; entries: number; terms: number };
 /** One character per entry, with the term as its code, so that logs are cheap to compare. */
 type Log = string;
 

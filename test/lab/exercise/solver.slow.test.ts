@@ -19,19 +19,8 @@ import {
   PaperRaft,
   type PlainStep,
 } from '../../../src/lab/harness/index.ts';
-import {
-  allTables,
-  committableThrough,
-  reachableTables,
-  safeThrough,
-  tableKey,
-} from './exhaustive-search.ts';
-
-const tableOf = (logs: LogTable['logs']): LogTable => ({
-  crashed: [],
-  names: logs.map((_, at) => `n${at + 1}`),
-  logs,
-});
+import { tableOf, testAllTables } from './all-tables.ts';
+import { safeThrough, tableKey } from './exhaustive-search.ts';
 
 const logsIn = ({ nodes }: LabMoment) => nodes.map(({ log }) => log.map(({ term }) => term));
 
@@ -115,30 +104,7 @@ test('for 3,000 seeded tables, every run that an answer offers ends in the state
   assert.ok(losses.filter(({ isOnMajority }) => isOnMajority).length > 100);
 });
 
-for (const size of [
-  { nodes: 3, entries: 3, terms: 4 },
-  { nodes: 4, entries: 2, terms: 5 },
-  { nodes: 5, entries: 2, terms: 4 },
-])
-  test(`all tables of ${size.nodes} nodes with ${size.entries} entries and ${size.terms} terms get the answers of an exhaustive search`, () => {
-    const reachable = reachableTables({ ...size, laterTerms: 3 });
-    let possibleCount = 0;
-    for (const logs of allTables(size)) {
-      const { possible, reasons, safety } = solveTable(tableOf(logs));
-      const about = JSON.stringify(logs);
-      assert.equal(possible, reachable.has(tableKey(logs)), about);
-      assert.equal(reasons.length === 0, possible, about);
-      if (safety) assert.equal(safety.safe.length, safeThrough(logs, { futureTerms: 3 }), about);
-      if (safety)
-        assert.deepEqual(
-          safety.committableThrough,
-          committableThrough(logs, { futureTerms: 4 }),
-          about,
-        );
-      possibleCount += Number(possible);
-    }
-    assert.equal(possibleCount, reachable.size);
-  });
+testAllTables({ nodes: 3, entries: 3, terms: 4 });
 
 /** Mostly delivers a recent message, so that elections succeed, and sometimes an old one or a part of one. */
 function randomStep({ nodes, messages }: LabMoment, prng: Prng): PlainStep {

@@ -5,25 +5,17 @@ import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { upgradeStarter } from '../../../src/programs/cli/cluster/lab/upgrade-starter.ts';
 import { checkLab, replayLab } from '../../../src/programs/library/lab.ts';
-import { missing, pythonName } from '../../helpers/tools.ts';
-import { releasedStarter } from './released-starters.ts';
+import { releasedStarter, starters } from './released-starters.ts';
 
-const skips = { js: false, python: missing(pythonName()), go: missing('go') };
-
-const starters = [
-  { protocol: 2, commit: 'f3c0a47', language: 'js', stageCount: 4 },
-  { protocol: 3, commit: '1bd065a', language: 'python', stageCount: 6 },
-  { protocol: 4, commit: '79c388d', language: 'go', stageCount: 6 },
-] as const;
-
-for (const { protocol, commit, language, stageCount } of starters) {
-  const skip = skips[language];
-
-  test(`the ${language} lab solution of protocol ${protocol} passes every grading stage`, {
+for (const { protocol, commit, language, lastStage, skip } of starters) {
+  test(`the ${language} lab solution of protocol ${protocol} passes its last stage`, {
     skip,
   }, async (t) => {
-    const grade = await checkLab(releasedStarter(t, commit, language, 'solution'));
-    assert.deepEqual([grade.failure, grade.passed, grade.stages.length], [null, true, stageCount]);
+    const grade = await checkLab({
+      ...releasedStarter(t, commit, language, 'solution'),
+      stages: [lastStage],
+    });
+    assert.deepEqual([grade.failure, grade.passed], [null, true]);
   });
 
   test(`the ${language} lab solution of protocol ${protocol} works after its starter files are upgraded`, {

@@ -7,8 +7,21 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type CleanupScope, temporaryFolder } from '../../helpers/resources.ts';
-import { pythonName } from '../../helpers/tools.ts';
+import { missing, pythonName } from '../../helpers/tools.ts';
 import { fixtureNames, fixtureText } from './format-fixtures.ts';
+
+/** One starter for each version of the lab's protocol. */
+export const starters = [
+  { protocol: 2, commit: 'f3c0a47', language: 'js', lastStage: 'kv', skip: false },
+  {
+    protocol: 3,
+    commit: '1bd065a',
+    language: 'python',
+    lastStage: 'snapshots',
+    skip: missing(pythonName()),
+  },
+  { protocol: 4, commit: '79c388d', language: 'go', lastStage: 'snapshots', skip: missing('go') },
+] as const;
 
 const layouts = {
   js: { ending: 'mjs', command: [process.execPath, 'raft.mjs'] },
