@@ -69,7 +69,7 @@ prompt shows the database and an open transaction. Buttons and background writes
 The simulated cluster refuses transactions, subscriptions and other databases than 0.
 
 Pasted text does not count as keys: paste into a prompt, or paste a line that begins with \`:\`. A prompt takes the first
-line of a paste, and says so if it is too long. Some terminals do not mark pasted text. In those, the UI guesses that
+line of a paste, and holds 4,096 characters. Some terminals do not mark pasted text. In those, the UI guesses that
 characters which arrive together were pasted, so that a paste does not kill a node.
 
 ## Held messages

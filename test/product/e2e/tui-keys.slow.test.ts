@@ -226,12 +226,11 @@ test(
     await speed(0);
     await tui.until(({ held }) => held.length > 0);
     await step();
-    // A mere timeout would not do: a node does not report a refusal that repeats one of the last seconds.
-    await tui.perform('kill leader', 'L');
-    await tui.waitForScreen(/\n n\d asks for PreVotes /, 'f');
+    const id = follower();
+    await tui.perform(`timeout ${id}`, ':', `timeout ${id}`, 'Enter');
+    await tui.waitForScreen(/\n n\d (refused|voted|is a candidate) /, 'f');
     await tui.perform('speed 1', 'S');
     await speed(1);
-    await tui.perform('restart n\\d', 'r');
   },
 );
 

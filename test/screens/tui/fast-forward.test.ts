@@ -36,6 +36,21 @@ test('each press stops after one stage of an election, and says what happened', 
   assert.equal(await press(), "nothing notable happened in 3 s of the cluster's time");
 });
 
+test('a refusal is notable even if it repeats an earlier one, and so is no event', async () => {
+  const { world, press } = open();
+  const target = world.view.nodes.find(({ id }) => id !== leaderOf(world.view)?.id)?.id ?? '';
+  world.act({ type: 'speed', factor: 0 });
+  for (const ending of [/ a PreVote for term 2: /, / a PreVote$/]) {
+    world.act({ type: 'timeout', target });
+    for (const text of [await press(), await press()]) {
+      assert.match(text, new RegExp(`^n\\d refused ${target} `));
+      assert.match(text, ending);
+    }
+    world.act({ type: 'step', count: 10 });
+  }
+  assert.match(await press(), /^nothing notable happened/);
+});
+
 test('resuming time, or the end of the UI, ends the run without a message', async () => {
   const resumed = open(() => resumed.world.act({ type: 'speed', factor: 1 }));
   const ended = open(() => ended.forward.stop());

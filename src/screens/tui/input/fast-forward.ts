@@ -4,7 +4,13 @@
  */
 
 import { toErrorData } from '../../../core/base/index.ts';
-import { type ClusterHandle, keyOf, predictEvent, quietMsOf } from '../../../core/control/index.ts';
+import {
+  type ClusterHandle,
+  type ClusterView,
+  keyOf,
+  predictEvent,
+  quietMsOf,
+} from '../../../core/control/index.ts';
 import type { StatusNote } from '../scene.ts';
 import { durationText } from '../text/quantities.ts';
 
@@ -53,7 +59,6 @@ export class FastForward {
   /** Returns what happened, or null if somebody resumed time or the UI has ended. */
   async #stepUntilNotable(): Promise<string | null> {
     const start = this.#cluster.view();
-    const knownOrder = start.events.at(-1)?.order ?? 0;
     const isOver = () => this.#isEnded || this.#cluster.view().speed > 0;
     const quietMs = quietMsOf(start);
     let passedMs = 0;
@@ -64,13 +69,32 @@ export class FastForward {
         if (!isOver()) throw error;
       });
       if (isOver()) return null;
-      const notable = this.#cluster
-        .view()
-        .events.filter((event) => event.order > knownOrder && predictEvent(event) !== null);
-      if (notable.length > 0) return notable.map(({ text }) => text).join('; ');
+      const notable = notableSince(start, this.#cluster.view());
+      if (notable.length > 0) return notable.join('; ');
       if (passedMs >= quietMs)
         return `nothing notable happened in ${durationText(quietMs)} of the cluster's time`;
     }
     return `nothing notable happened in ${forwardStepsMax} steps`;
   }
+}
+
+function notableSince(start: ClusterView, now: ClusterView): string[] {
+  const knownOrder = start.events.at(-1)?.order ?? 0;
+  const events = now.events.filter((one) => one.order > knownOrder && predictEvent(one) !== null);
+  if (events.length > 0) return events.map(({ text }) => text);
+  // A node reports no event when it repeats a recent refusal, so only its reply shows that.
+  const known = refusalsIn(start);
+  return [...refusalsIn(now)].flatMap(([number, text]) => (known.has(number) ? [] : text));
+}
+
+/** Describes each held reply that refuses a vote, by the number of its message. */
+function refusalsIn({ held }: ClusterView): Map<number, string> {
+  return new Map(
+    held.flatMap((one) => {
+      if (one.type !== 'message' || one.message.fields?.voteGranted !== false) return [];
+      const { from, to, type } = one.message;
+      const vote = type === 'PreVoteReply' ? 'a PreVote' : 'its vote';
+      return [[one.number, `${from} refused ${to} ${vote}`]];
+    }),
+  );
 }
