@@ -1,6 +1,7 @@
 // Grades a Raft node: node grade.mjs FOLDER [RESULTS]
-// With RESULTS, it writes Gradescope's JSON there. It then needs root, takes the seed from seed.txt,
-// and runs the node as an unprivileged user. Without, it prints feedback for the default seed.
+// It checks the node with the public seed, the default of "lab check", and prints that feedback.
+// With RESULTS, it also checks with the secret seed in seed.txt, and writes Gradescope's JSON there.
+// It then needs root, and runs the node as an unprivileged user.
 // setup.sh runs "node grade.mjs --check-setup [--feedback]", so that the teacher's mistakes fail the build.
 
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -27,11 +28,14 @@ const points = {
   snapshots: 15,
 };
 
-/** When students see their results on Gradescope: 'visible', 'after_due_date' or 'after_published'. */
-const visibility = 'visible';
+/**
+ * When students see their points and the report for the secret seed on Gradescope: 'after_due_date',
+ * 'after_published' or 'visible'. That report gives the seed away. They always see the one for the public seed.
+ */
+const visibility = 'after_due_date';
 
-/** Together these must stay below Gradescope's time limit, which is 10 minutes by default. */
-const checkSecondsMax = 420;
+/** Two checks and one build must stay below Gradescope's time limit, which is 10 minutes by default. */
+const checkSecondsMax = 220;
 const buildSecondsMax = 120;
 
 /** setup.sh installs it. With a full path, the system's older Python can never take its place. */
@@ -76,7 +80,7 @@ const markedEncodings = { 255: 'utf-16le', 254: 'utf-16be' };
 /** Matches seed.txt, an editor's backup of it, and what editors save instead, such as seed.txt.txt. */
 const seedNames = /^seed(\.(txt|rtf|doc).*)?$/i;
 
-const visibilities = ['visible', 'after_due_date', 'after_published', 'hidden'];
+const visibilities = ['after_due_date', 'after_published', 'visible'];
 /** The lab allows a check one day. */
 const secondsMax = 86_400;
 
@@ -183,9 +187,9 @@ function checkSeedIsAbsent() {
 
 /** Prints each mistake without a stack, and all at once, because a build takes minutes. */
 async function checkSetup(isFeedback) {
-  for (const check of [checkSettings, isFeedback ? checkSeedIsAbsent : checkGradescopeFiles]) {
+  for (const checkPart of [checkSettings, isFeedback ? checkSeedIsAbsent : checkGradescopeFiles]) {
     try {
-      await check();
+      await checkPart();
     } catch (error) {
       process.stderr.write(`${error.message}\n`);
       process.exitCode = 1;
@@ -288,8 +292,11 @@ function shapeProblem(submission, nodes) {
   return [problem, ...contentsOf(submission, missing)].join('\n');
 }
 
-/** Returns the stages that ran, and a report. Throws if the grader is at fault, so that nobody gets 0 for it. */
-async function grade(submission, { seed, wrapper = [] } = {}) {
+/**
+ * Returns the `program` of a submission, or a `report` on why it has none. Throws if the grader is at fault, so that
+ * nobody gets 0 for it.
+ */
+function prepare(submission, wrapper = []) {
   const nodes = findNodes([submission]);
   const problem = shapeProblem(submission, nodes);
   if (problem) return { report: problem };
@@ -311,48 +318,58 @@ async function grade(submission, { seed, wrapper = [] } = {}) {
     }
     if (status !== 0) return { report: `Your node does not compile.\n\n${stderr}` };
   }
-  const { stages, failure, departures, wholeMessages } = await checkLab({
-    command: [...wrapper, ...command],
-    cwd: folder,
-    stages: Object.keys(points),
-    seed,
-    timeoutMs: checkSecondsMax * 1000,
-  });
-  return { stages, departures, wholeMessages, report: failure?.lines.join('\n') };
+  return { program: { command: [...wrapper, ...command], cwd: folder } };
 }
 
-function testsOf({ stages = [], departures = [], wholeMessages, report }) {
-  const isPassed = (name) =>
-    stages.some(({ stage, status }) => stage === name && status === 'passed');
-  const firstFailed =
-    stages.find(({ status }) => status === 'failed')?.stage ?? Object.keys(points)[0];
-  return Object.entries(points).map(([name, score]) => {
-    const test = { name, max_score: score };
-    if (isPassed(name)) {
+/** Checks these stages of a prepared submission, and returns the `name`, `status` and `output` of each. */
+async function check({ program, report }, names, seed) {
+  const timeoutMs = checkSecondsMax * 1000;
+  const grade = program && (await checkLab({ ...program, stages: names, seed, timeoutMs }));
+  const { stages = [], departures = [], failure } = grade ?? {};
+  const firstFailed = stages.find(({ status }) => status === 'failed')?.stage ?? names[0];
+  return names.map((name) => {
+    if (stages.some(({ stage, status }) => stage === name && status === 'passed')) {
       const warnings = departures.flatMap(({ stage, lines }) =>
         stage === name ? ['', ...lines] : [],
       );
-      const { unreached } = stages.find(({ stage }) => stage === name);
-      if (unreached.length > 0)
-        warnings.push(`Warning: the trials reached too few ${unreached.join(', ')}.`);
-      if (wholeMessages)
-        warnings.push('The node declared wholeMessages, so the lab cut no message short.');
-      return { ...test, score, status: 'passed', output: ['Passed.', ...warnings].join('\n') };
+      return { name, status: 'passed', output: ['Passed.', ...warnings].join('\n') };
     }
-    const output = name === firstFailed ? report : `Not graded, because ${firstFailed} failed.`;
-    return { ...test, score: 0, status: 'failed', output };
+    const why = report ?? failure.lines.join('\n');
+    const output = name === firstFailed ? why : `Not graded, because ${firstFailed} failed.`;
+    return { name, status: 'failed', output };
   });
 }
 
+/** A stage earns its points if it passes with both seeds. */
 async function gradeForGradescope(submission, resultsFile) {
   const seed = readSeed();
   confine(submission, resultsFile);
-  const tests = testsOf(await grade(submission, { seed, wrapper: asStudent }));
+  const node = prepare(submission, asStudent);
+  // The public check comes first, or the node could keep the secret one's inputs in a file and print them there.
+  const open = await check(node, Object.keys(points));
+  const passed = open.filter(({ status }) => status === 'passed').map(({ name }) => name);
+  const secret = passed.length > 0 ? await check(node, passed, seed) : [];
+  const graded = open.map(({ name }) => {
+    const test = secret.find((each) => each.name === name) ?? {
+      name,
+      status: 'failed',
+      output: 'This stage did not pass with the public seed.',
+    };
+    return { ...test, score: test.status === 'passed' ? points[name] : 0, max_score: points[name] };
+  });
+  const feedback = open.map((test) => ({
+    ...test,
+    name: `${test.name}, with the public seed (no points)`,
+    score: 0,
+    max_score: 0,
+    visibility: 'visible',
+  }));
+  const tests = [...feedback, ...graded];
   writeFileSync(resultsFile, JSON.stringify({ test_output_format: 'text', visibility, tests }));
 }
 
 async function printFeedback(submission) {
-  const tests = testsOf(await grade(submission));
+  const tests = await check(prepare(submission), Object.keys(points));
   // Between these two lines, GitHub takes nothing that a node has printed for a workflow command.
   const token = randomUUID();
   const reports = tests.map(({ name, output }) => `== ${name}\n${output}\n`);

@@ -2,8 +2,6 @@
 
 import { assertPresent } from '../../core/base/index.ts';
 import {
-  addReach,
-  emptyReach,
   faultOfFailure,
   isAdvice,
   type LabFailure,
@@ -15,8 +13,8 @@ import {
   replayTrace,
   snapshotsVersion,
   stagesOfVersion,
+  trialRoundsMax,
   trialsOf,
-  unreachedAims,
 } from '../harness/index.ts';
 import { diagnose, failureOfRun } from './diagnosis.ts';
 import {
@@ -29,12 +27,11 @@ import {
   reportOfNoSnapshots,
   reportOfTimeout,
 } from './grade.ts';
-import type { NodePrograms } from './node-programs.ts';
 import { sampleTraceOf } from './nondeterminism.ts';
-import { type LabProgram, ProgramSets } from './program-sets.ts';
+import { type LabProgram, type ProgramSet, ProgramSets } from './program-sets.ts';
 import { SavedFailures } from './saved-failures.ts';
 import { hasStarter } from './snapshot-advice.ts';
-import { StageDepartures } from './stage-departures.ts';
+import { StageFindings } from './stage-findings.ts';
 import { type Exchange, exchangesOfRun, runOfExchanges, transcribed } from './transcript.ts';
 
 /** A fixed seed makes grades reproducible. */
@@ -85,10 +82,7 @@ export function gradeProgram(
 class Grading {
   readonly #sets: ProgramSets;
   /** The clusters that run trials at once. Their number is fixed, so that the grade is the same on every machine. */
-  readonly #workers: readonly [NodePrograms, NodePrograms];
-  /** The version of the protocol that the node declared, or 0 until it has started. */
-  #version = 0;
-  #wholeMessages = false;
+  readonly #workers: readonly [ProgramSet, ProgramSet];
   readonly #seed: number;
   readonly #options: LabCheckOptions;
   readonly #isStarter: boolean;
@@ -99,7 +93,8 @@ class Grading {
   /** Each stage's failing run before it is shrunk, from its saved failure or from its trials. */
   readonly #harmful = new Map<LabStage, HarmfulRun>();
   readonly #departures: LabDeparture[] = [];
-  readonly #reached = new Map<LabStage, LabReach>();
+  /** What the trials of each stage have shown, once all of them have passed. */
+  readonly #findings = new Map<LabStage, StageFindings>();
   #passedCount = 0;
 
   constructor(sets: ProgramSets, options: LabCheckOptions, notify: (news: GradingNews) => void) {
@@ -115,7 +110,7 @@ class Grading {
   }
 
   get #stages(): readonly LabStage[] {
-    const { stages = stagesOfVersion(this.#version) } = this.#options;
+    const { stages = stagesOfVersion(this.#sets.terms.version) } = this.#options;
     return labStages.filter((stage) => stages.includes(stage));
   }
 
@@ -142,27 +137,30 @@ class Grading {
     const started = await this.#workers[0].run(replayTrace(start));
     const startFailure = failureOfRun(started);
     if (startFailure) return this.#gradeOf(reportOfFailure(startFailure, {}));
-    this.#version = started.moment.nodes[0]?.protocolVersion ?? 0;
-    this.#wholeMessages = started.moment.nodes.some(({ wholeMessages }) => wholeMessages);
     for (const stage of this.#stages) await this.#replaySaved(stage);
     for (const stage of this.#stages) {
       if (!this.#canRun(stage)) return this.#gradeOf(reportOfNoSnapshots(start, this.#options));
       const failure = await this.#failureIn(stage);
       if (failure) return this.#fail(stage, failure);
-      const departure = this.#departures.find(({ rule }) => !isAdvice(rule));
-      if (departure && this.#options.strict) return this.#gradeOf(reportOfDeparture(departure));
-      await this.#pass(stage);
+      const findings = assertPresent(this.#findings.get(stage), 'a stage passes by its trials');
+      const refusal = findings.refusal(start) ?? this.#strictRefusal();
+      if (refusal) return this.#gradeOf(refusal);
+      await this.#pass(stage, findings.reach.total);
     }
     return this.#gradeOf(null);
   }
 
-  #canRun(stage: LabStage): boolean {
-    return stage !== 'snapshots' || this.#version >= snapshotsVersion;
+  #strictRefusal(): LabFailureReport | null {
+    const departure = this.#options.strict && this.#departures.find(({ rule }) => !isAdvice(rule));
+    return departure ? reportOfDeparture(departure, 'a strict check fails on a warning') : null;
   }
 
-  async #pass(stage: LabStage): Promise<void> {
+  #canRun(stage: LabStage): boolean {
+    return stage !== 'snapshots' || this.#sets.terms.version >= snapshotsVersion;
+  }
+
+  async #pass(stage: LabStage, reached: LabReach): Promise<void> {
     this.#passedCount += 1;
-    const reached = assertPresent(this.#reached.get(stage), 'a stage passes by its trials');
     this.#notify({ type: 'passed', stage, reached });
     if (this.#replays.get(stage) === null) this.#noteSaved(stage, 'fixed');
     if (this.#replays.has(stage)) await this.#saved?.remove(stage);
@@ -184,7 +182,7 @@ class Grading {
   }
 
   async #failureIn(stage: LabStage): Promise<LabFailure | null> {
-    const sampled = this.#harmful.has(stage) ? null : await this.#runTrials(stage);
+    const sampled = this.#harmful.has(stage) ? null : await this.#runRounds(stage);
     const harmful = this.#harmful.get(stage);
     if (!harmful) return sampled;
     this.#notify({ type: 'shrinking', stage });
@@ -193,32 +191,48 @@ class Grading {
   }
 
   /** Checks that a worker's used processes answer like new ones, unless a trial has already failed. */
-  async #sample(stage: LabStage, worker: NodePrograms): Promise<LabFailure | null> {
+  async #sample(stage: LabStage, worker: ProgramSet): Promise<LabFailure | null> {
     if (this.#harmful.has(stage)) return null;
     const sample = sampleTraceOf(stage, this.#seed);
     const { exchanges } = await worker.run(transcribed(replayTrace(sample)));
     return diagnose(this.#sets, sample, exchanges);
   }
 
+  /** Runs rounds of trials until they have reached the stage's aims. Returns the failure of the determinism check. */
+  async #runRounds(stage: LabStage): Promise<LabFailure | null> {
+    const findings = new StageFindings(stage, this.#isStarter);
+    const sampled = await this.#runTrials(stage, 0, findings);
+    const goesOn = () => !sampled && !this.#harmful.has(stage) && findings.needsMoreTrials;
+    for (let round = 1; round < trialRoundsMax && goesOn(); round += 1)
+      await this.#runTrials(stage, round, findings);
+    // After a failure, timing decides which other trials have run.
+    if (this.#harmful.has(stage)) return null;
+    this.#findings.set(stage, findings);
+    this.#departures.push(...findings.departures.besides(this.#departures));
+    return sampled;
+  }
+
   /**
-   * Runs the trials concurrently, and keeps the run of the lowest-numbered one that fails. Each worker gets a fixed
+   * Runs one round of trials concurrently, and keeps the run of the lowest-numbered one that fails. Each worker gets a fixed
    * share of the trials, so the result never depends on timing, even if a program leaks state between runs.
    * Returns the failure of the determinism check, if there is one.
    */
-  async #runTrials(stage: LabStage): Promise<LabFailure | null> {
-    const trials = trialsOf(stage, this.#seed);
-    const departures = new StageDepartures(this.#isStarter);
-    const reach = emptyReach();
+  async #runTrials(
+    stage: LabStage,
+    round: number,
+    findings: StageFindings,
+  ): Promise<LabFailure | null> {
+    const trials = trialsOf(stage, this.#seed, round);
+    const earlier = Array.from({ length: round }, (_, at) => trialsOf(stage, this.#seed, at)).flat()
+      .length;
     let firstAt = trials.length;
-    let done = 0;
-    const report = () => this.#options.onProgress?.({ stage, done, total: trials.length });
-    const work = async (worker: NodePrograms, share: number) => {
+    let done = earlier;
+    const report = () =>
+      this.#options.onProgress?.({ stage, done, total: earlier + trials.length });
+    const work = async (worker: ProgramSet, share: number) => {
       for (const [at, trial] of trials.entries()) {
         if (at % this.#workers.length !== share || at > firstAt) continue;
-        const task = trial((run, found) => {
-          departures.add(run, found, stage, at);
-          addReach(reach, run);
-        });
+        const task = trial((run, found) => findings.add(run, found, earlier + at));
         const { result: trace, exchanges } = await worker.run(transcribed(task));
         if (trace === null) {
           done += 1;
@@ -234,12 +248,8 @@ class Grading {
     const [first, second] = this.#workers;
     const [, sampled] = await Promise.all([
       work(first, 0),
-      work(second, 1).then(() => this.#sample(stage, second)),
+      work(second, 1).then(() => (round === 0 ? this.#sample(stage, second) : null)),
     ]);
-    // After a failure, timing decides which other trials have run.
-    if (done < trials.length) return null;
-    this.#reached.set(stage, reach);
-    this.#departures.push(...departures.besides(this.#departures));
     return sampled;
   }
 
@@ -256,8 +266,7 @@ class Grading {
       const unpassed = at === this.#passedCount ? 'failed' : 'skipped';
       const saved = this.#replays.get(stage) ?? null;
       const status = at < this.#passedCount ? 'passed' : unpassed;
-      const reached = this.#reached.get(stage) ?? null;
-      const unreached = reached ? unreachedAims(stage, reached) : [];
+      const { total: reached = null, unreached = [] } = this.#findings.get(stage)?.reach ?? {};
       return { stage, status, saved, reached, unreached };
     });
     const [warnings, departures] = [this.#warnings, this.#departures];
@@ -270,7 +279,7 @@ class Grading {
       warnings,
       departures,
     };
-    return this.#wholeMessages ? { ...grade, wholeMessages: true } : grade;
+    return this.#options.wholeMessages ? { ...grade, wholeMessages: true } : grade;
   }
 }
 

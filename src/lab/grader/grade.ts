@@ -15,7 +15,10 @@ import { adviceOnSnapshots } from './snapshot-advice.ts';
 
 /** A test run in which the student's implementation broke one of Raft's guarantees. */
 export interface LabFailureReport {
-  /** The broken guarantee. `program` covers crashes, hangs, the protocol, determinism, `timeoutMs` and `strict`. */
+  /**
+   * The broken guarantee. `program` covers crashes, hangs, the protocol, determinism, `timeoutMs`, `strict`, and a node
+   * that the lab could not test.
+   */
   readonly guarantee: Guarantee;
   /** Describes how the guarantee was broken, in full sentences. It may quote the output of the graded program. */
   readonly text: string;
@@ -41,7 +44,7 @@ export interface LabStageGrade {
   readonly saved: 'fixed' | 'failing' | null;
   /** What the trials reached. Null unless all of them passed. */
   readonly reached: Readonly<LabReach> | null;
-  /** What the stage aims at, but the trials hardly reached. A pass then says little. */
+  /** What the stage aims at, but the trials reached too rarely. The stage then fails. */
   readonly unreached: readonly (keyof LabReach)[];
 }
 
@@ -60,7 +63,7 @@ export interface LabGrade {
   readonly warnings: readonly string[];
   /** What `lab check` prints as warnings, one for each rule. They change the grade only with `strict`. */
   readonly departures: readonly LabDeparture[];
-  /** Present if the node declared `wholeMessages`, so that it was not tested with messages that are cut short. */
+  /** Present if the option `wholeMessages` was set, so that the node was not tested with messages that are cut short. */
   readonly wholeMessages?: true;
 }
 
@@ -75,15 +78,16 @@ export function reportOfFailure(failure: LabFailure, context: ReportContext): La
   };
 }
 
-export function reportOfDeparture(departure: LabDeparture): LabFailureReport {
+/** `reason` says why the departure fails its stage. */
+export function reportOfDeparture(departure: LabDeparture, reason: string): LabFailureReport {
   const { stage, lines, trace, ...cause } = departure;
-  const text = `The trials of ${stage} did no harm, but a strict check fails on a warning.`;
+  const text = `The trials of ${stage} did no harm, but ${reason}.`;
   return { guarantee: 'program', text, cause, lines: [...lines, '', text], trace };
 }
 
 export function reportOfTimeout(timeoutMs: number, trace: LabTrace): LabFailureReport {
   const text = `The check reached its time limit of ${timeoutMs / 1000} s before this stage was done. Make the node answer faster, or allow more time.`;
-  return { guarantee: 'program', text, cause: null, lines: [text], trace };
+  return reportOfLines([text], trace);
 }
 
 export function reportOfNoSnapshots(trace: LabTrace, program: LabProgram): LabFailureReport {
@@ -91,5 +95,11 @@ export function reportOfNoSnapshots(trace: LabTrace, program: LabProgram): LabFa
     'Your node does not declare version 3 of the protocol, so the lab cannot ask it for a snapshot.',
     ...adviceOnSnapshots(program),
   ];
-  return { guarantee: 'program', text: lines.join(' '), cause: null, lines, trace };
+  return reportOfLines(lines, trace);
+}
+
+/** Reports a failure that no single run shows. */
+export function reportOfLines(lines: readonly string[], trace: LabTrace): LabFailureReport {
+  const text = lines.map((line) => line.trim()).join(' ');
+  return { guarantee: 'program', text, cause: null, lines, trace };
 }

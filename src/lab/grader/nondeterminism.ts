@@ -38,6 +38,7 @@ export function sampleTraceOf(stage: LabStage, seed: number): LabTrace {
     ...(powers.reads ? everywhere((node) => ({ type: 'get', node, key: 'x' })) : []),
     ...(powers.writes ? everywhere((node) => ({ type: 'set', node, key: 'x', value: node })) : []),
     ...everywhere((node) => ({ type: 'timeout', node })),
+    ...(powers.restarts ? everywhere((node) => ({ type: 'restart', node })) : []),
     ...(powers.snapshots ? catchUp : []),
     { type: 'calm', goal },
   ];

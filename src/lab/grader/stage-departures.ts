@@ -6,9 +6,12 @@ import type { LabDeparture } from './grade.ts';
 export class StageDepartures {
   readonly #best = new Map<string, { departure: LabDeparture; inputs: number; trial: number }>();
   readonly #isStarter: boolean;
+  readonly #heading: string | undefined;
 
-  constructor(isStarter: boolean) {
+  /** `heading` begins the report of each departure, in place of the word for a warning. */
+  constructor(isStarter: boolean, heading?: string) {
     this.#isStarter = isStarter;
+    this.#heading = heading;
   }
 
   /** Keeps the example with the fewest inputs. A tie goes to the earlier trial, whichever finished first. */
@@ -18,7 +21,7 @@ export class StageDepartures {
       const best = this.#best.get(found.rule);
       if (best && (best.inputs - inputs || best.trial - trial) <= 0) continue;
       const trace = { ...run.trace, steps: run.trace.steps.slice(0, found.step) };
-      const lines = warningLines(run.records, found, this.#isStarter);
+      const lines = warningLines(run.records, found, this.#isStarter, this.#heading);
       const departure = { stage, ...found, lines, trace };
       this.#best.set(found.rule, { departure, inputs, trial });
     }

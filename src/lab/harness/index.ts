@@ -10,7 +10,7 @@ export { LabCluster } from './cluster/lab-cluster.ts';
 export { nameOfMessage } from './cluster/network.ts';
 export { labHeartbeatMs } from './cluster/node-state.ts';
 export type * from './cluster/protocol.ts';
-export { snapshotsVersion } from './cluster/protocol.ts';
+export { snapshotsVersion, undeclaredVersion } from './cluster/protocol.ts';
 export { labLatencyMs, nextDueStep } from './cluster/schedule.ts';
 export type * from './cluster/state.ts';
 export type * from './cluster/steps.ts';
@@ -40,7 +40,8 @@ export {
   warningLines,
 } from './report/failure-lines.ts';
 export { departuresOf, likelyCause } from './report/likely-cause.ts';
-export { addReach, emptyReach, type LabReach, reachLines, unreachedAims } from './report/reach.ts';
+export { obstacleIn } from './report/obstacles.ts';
+export { type LabReach, reachLine, StageReach } from './report/reach.ts';
 export { isAdvice } from './report/rules/timeout-rules.ts';
 export { type EntriesText, labMessageText, stepSentences } from './report/step-sentence.ts';
 export { explainTrace } from './search/explain.ts';
@@ -54,7 +55,7 @@ export {
   stageDescriptions,
   stagesOfVersion,
 } from './search/stages.ts';
-export { randomTrialsOf, scriptedTrialsOf, trialsOf } from './search/trials.ts';
+export { randomTrialsOf, scriptedTrialsOf, trialRoundsMax, trialsOf } from './search/trials.ts';
 export { heldEventsOf, heldStep, timeoutStep } from './view/held-steps.ts';
 export { labSupport } from './view/lab-support.ts';
 export { LabWatcher } from './view/lab-watcher.ts';

@@ -31,6 +31,7 @@ const programChecks = {
     "a list of the program and its arguments, such as ['python3', 'raft.py']",
   ),
   cwd: v.optional(v.custom(isFolder, 'the path of a folder that exists')),
+  wholeMessages: v.optional(v.boolean('true or false')),
   signal: v.optional(abortSignalOption),
 };
 

@@ -17,6 +17,7 @@ import {
   PaperRaft,
   type ProgramFault,
   raftWithout,
+  StageReach,
   trialsOf,
 } from '../../../src/lab/harness/index.ts';
 import { RandomTrial } from '../../../src/lab/harness/search/random-trial.ts';
@@ -33,7 +34,12 @@ import { runInProcess } from './in-process.ts';
 const command = ['in-process'];
 const Forgetful = raftWithout['persistent-vote'];
 
-/** Returns a function that grades a class, by default on persistence. Random trials pass at once, to save time. */
+/** Lets a stage pass after one round, however little its trials have reached. */
+function skipAims(t: TestContext): void {
+  t.mock.getter(StageReach.prototype, 'unreached', () => []);
+}
+
+/** Returns a function that grades a class, by default on persistence. Random trials pass at once, and reach all aims. */
 function graderOf(t: TestContext) {
   let Graded: AnyNodeClass = PaperRaft;
   runInProcess(t, () => new CountedNodes(Graded));
@@ -41,6 +47,7 @@ function graderOf(t: TestContext) {
     yield* [];
     return null;
   });
+  skipAims(t);
   return async (
     NodeClass: AnyNodeClass,
     options: Partial<LabCheckOptions> = {},
@@ -103,18 +110,10 @@ test("stages are graded in the lab's order up to the first failure, which is sho
   assert.equal(grade.failure.cause?.step, 2);
 });
 
-test('a stage whose trials reach too little says what they missed', async (t) => {
-  // Without the random trials, too few logs are repaired amid faults.
-  const { stages } = await graderOf(t)(PaperRaft, { stages: ['persistence'] });
-  assert.deepEqual(
-    stages.map(({ status, unreached }) => [status, unreached]),
-    [['passed', ['repairedLogs']]],
-  );
-});
-
 test('the same seed gives the same random trials, and another seed gives others', async (t) => {
   const { search } = RandomTrial.prototype;
   runInProcess(t, () => new CountedNodes(PaperRaft));
+  skipAims(t);
   const starts: unknown[] = [];
   const noteStart = function* (this: RandomTrial, ...args: Parameters<typeof search>) {
     starts.push(search.apply(this, args).next().value);
@@ -150,7 +149,7 @@ test('a failure is saved, is replayed in place of the trials, and is deleted onc
     [second.news[0], second.stages[0]?.saved, second.failure],
     ['replayed failing', 'failing', first.failure],
   );
-  const third = await grade(declaring({ wholeMessages: true }), { failuresDir });
+  const third = await grade(PaperRaft, { failuresDir, wholeMessages: true });
   assert.deepEqual(third.news, ['replayed fixed', 'passed persistence']);
   assert.deepEqual([third.passed, third.wholeMessages, readdirSync(failuresDir)], [true, true, []]);
 });

@@ -185,6 +185,26 @@ test("the grader reports a student's node as non-deterministic if it keeps its d
   assert.equal(lines.filter((line) => /^[ >]*\d+\. /.test(line)).length, 1);
 });
 
+test('a node that keeps its state in memory across a restart does not pass persistence', async (t) => {
+  const cwd = writeNode(temporaryFolder(t), [
+    'run(Raft);',
+    `let last = null;
+    run(class extends Raft {
+      constructor(init) {
+        super(init);
+        // The lab's disk holds only the mark that tells a restart from a new run.
+        if (last && init.custom) Object.assign(this, { currentTerm: last.currentTerm, votedFor: last.votedFor, log: last.log });
+        last = this;
+        this.custom = true;
+        super.persist('custom');
+      }
+      persist() {}
+    });`,
+  ]);
+  const { failure } = await checkLab({ command, cwd, stages: ['persistence'] });
+  assert.match(failure?.text ?? '', /is not deterministic.*state that survives Init/s);
+});
+
 test('a node that is killed from outside gets a hint about memory, and is not called non-deterministic', {
   skip: process.platform === 'win32' && 'Windows has no signals',
 }, async (t) => {
@@ -232,11 +252,11 @@ test('a starter from before snapshots is told how to upgrade', async (t) => {
   assert.match(stdout, /from an earlier release.*:\n {2}\S.* lab init \. --upgrade\n/);
 });
 
-test('a grade says so if the node has turned cut messages off', async (t) => {
-  const words = ['--no-save', '--', ...idleNode('done.wholeMessages = true')];
+test('a grade says so if cut messages were turned off', async (t) => {
+  const words = ['--no-save', '--whole-messages', '--', ...idleNode('')];
   const run = (...flags: string[]) =>
     runNode(t, root, programFile, 'lab', 'check', ...flags, ...words);
-  assert.match((await run()).stdout, /declared wholeMessages, so the lab cut no message short/);
+  assert.match((await run()).stdout, /With --whole-messages, the lab cut no message short/);
   assert.equal(JSON.parse((await run('--json')).stdout).wholeMessages, true);
 });
 

@@ -209,20 +209,3 @@ test('a failure report shows what the node wrote to stderr while handling the in
   const lines = failureLines(failureOf([{ type: 'calm', goal: 'leader' }], WritesToStderr));
   assert.match(lines.slice(-3).join('\n'), /^Likely cause.*\n +n\d \| [23] votes\n +The rule/);
 });
-
-test("the grader gives exactly one warning if a student's node uses a nonstandard name for a Raft message", () => {
-  for (const type of ['RequestVote', 'RequestVoteReply', 'AppendEntries', 'AppendEntriesReply']) {
-    class Renames extends PaperRaft {
-      override answer(input: LabInput) {
-        const body = String(input.body.type) === 'Other' ? { ...input.body, type } : input.body;
-        const answer = super.answer({ ...input, body } as LabInput);
-        const messages = answer.messages.map((sent) =>
-          sent.body.type === type ? { ...sent, body: { ...sent.body, type: 'Other' } } : sent,
-        );
-        return { ...answer, messages } as typeof answer;
-      }
-    }
-    const only = new RegExp(`^n\\d uses Other in place of ${type}, so a pass means little\\.$`);
-    assert.match(warningsOf(Renames, 'replication'), only);
-  }
-});

@@ -62,12 +62,11 @@ class CarriesOwnEntries extends PaperRaft {
   }
 }
 
+/** Adds to each answer what the grader's option `wholeMessages` adds. */
 function withWholeMessages(Base: LabNodeClass): LabNodeClass {
   return class extends (Base as typeof PaperRaft) {
     override answer(input: LabInput) {
-      const answer = super.answer(input);
-      const isFirst = input.body.type === 'Init';
-      return isFirst ? { ...answer, done: { ...answer.done, wholeMessages: true } } : answer;
+      return { ...super.answer(input), wholeMessages: true };
     }
   };
 }
@@ -93,7 +92,7 @@ test('a failure that needs a cut message says so below the guarantee, and how a 
   assert.ok(found);
   assert.match(
     failureLines(nodesOfClass(ConfirmsLastIndex)(withNeedOfCut(found))).join('\n'),
-    /^Broken: .*\n.*\n {2}This run needs a message that the lab cut short, in step \d+\..*\n.*n2 would have to send entries only up to index 1, and not up to index 2\.\n.*\n.*"wholeMessages": true/m,
+    /^Broken: .*\n.*\n {2}This run needs a message that the lab cut short, in step \d+\..*\n.*n2 would have to send entries only up to index 1, and not up to index 2\.\n.*\n.*--whole-messages/m,
   );
 });
 
@@ -166,7 +165,7 @@ test('a warning about a step with a cut message says how to turn cuts off, excep
   const { records } = run;
   const [departure] = departuresOf(records);
   assert.ok(departure);
-  assert.match(warningLines(records, departure).join('\n'), /cut short.*"wholeMessages": true/s);
+  assert.match(warningLines(records, departure).join('\n'), /cut short.*--whole-messages/s);
   const ofStarter = new StageDepartures(true);
   ofStarter.add(run, [departure], 'replication', 0);
   const warning = ofStarter.besides([])[0]?.lines.join('\n') ?? '';
@@ -174,7 +173,7 @@ test('a warning about a step with a cut message says how to turn cuts off, excep
   assert.doesNotMatch(warning, /wholeMessages/);
 });
 
-test('a node that declares wholeMessages gets no cut, in a replay or in the search, and so no false verdict', () => {
+test('with wholeMessages, a node gets no cut, in a replay or in the search, and so no false verdict', () => {
   assert.equal(reportOn(withWholeMessages(ConfirmsLastIndex), needsCut), 'passed');
   for (const Base of [ConfirmsLastIndex, CarriesOwnEntries]) {
     for (let seed = 1; seed <= 40; seed += 1)
@@ -228,7 +227,7 @@ test("a cut keeps leaderCommit, so a library whose leader lowers it needs one of
   assert.equal(reportOn(LowersOnArrival, steps), 'passed');
 });
 
-test('the search still finds the bugs of a node that declares wholeMessages', () => {
+test('the search still finds the bugs of a node with wholeMessages', () => {
   for (const rule of ['own-term-commit', 'consistency-check', 'conflict-truncation'] as const) {
     const nodes = new CountedNodes(withWholeMessages(raftWithout[rule]));
     const trace = nodes.run(searchStage('replication', 1));

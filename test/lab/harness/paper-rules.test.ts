@@ -39,9 +39,6 @@ const confirm = delivery('AppendEntriesReply');
 const install = delivery('InstallSnapshot');
 const stand = (slip: Slip) => slipping(timeoutAt('n1'), slip);
 const beat = (slip: Slip) => slipping(heartbeatAt('n1'), slip);
-const renamed = { sends: { type: 'Other' } };
-const readAs = (type: string, from: string, to: string) =>
-  delivery('Other')(from, to, { sees: { type } });
 
 const logged = [...elected, setAt('n1', '1')];
 const announced = [...written, heartbeatAt('n1')];
@@ -325,27 +322,6 @@ const departures: Record<string, Scenario> = {
     ...compacted,
     timeoutAt('n3'),
     install('n1', 'n3', { reports: { role: 'candidate' } }),
-  ],
-
-  // The names of messages
-  'n2 uses Other in place of RequestVote, so a pass means little': [
-    stand(renamed),
-    readAs('RequestVote', 'n1', 'n2'),
-  ],
-  'n2 uses Other in place of RequestVoteReply, so a pass means little': [
-    timeoutAt('n1'),
-    request('n1', 'n2', renamed),
-  ],
-  'n2 uses Other in place of AppendEntries, so a pass means little': [
-    timeoutAt('n1'),
-    request('n1', 'n2'),
-    vote('n2', 'n1', renamed),
-    slipping(setAt('n1', '1'), renamed),
-    readAs('AppendEntries', 'n1', 'n2'),
-  ],
-  'n2 uses Other in place of AppendEntriesReply, so a pass means little': [
-    ...logged,
-    append('n1', 'n2', renamed),
   ],
 };
 

@@ -1,15 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  addReach,
-  emptyReach,
   type LabStep,
   nodesOfClass,
   PaperRaft,
-  reachLines,
+  reachLine,
   replayTrace,
+  StageReach,
   stepSentences,
-  unreachedAims,
 } from '../../../src/lab/harness/index.ts';
 import { correctVariants } from './correct-variants.ts';
 import { compacted, deliver, electWith, setAt, snapshotAt } from './short-steps.ts';
@@ -26,10 +24,9 @@ const append = (from: string, to: string): LabStep => ({
   withReply: true,
 });
 
-test('the grader counts events such as elections and log repairs, and warns if its scenarios caused too few', () => {
-  const reach = emptyReach();
-  addReach(
-    reach,
+test('the grader counts events such as elections and log repairs, and says which of them are too few for a pass', () => {
+  const reach = new StageReach('replication');
+  reach.add(
     played([
       ...electWith('n1', 'n2'),
       setAt('n1', '1'),
@@ -42,8 +39,9 @@ test('the grader counts events such as elections and log repairs, and warns if i
       { type: 'calm', goal: 'read' },
     ]),
   );
-  assert.deepEqual(reach, {
+  assert.deepEqual(reach.total, {
     elections: 2,
+    writes: 1,
     repairedLogs: 1,
     commitsAcrossTerms: 1,
     restarts: 1,
@@ -52,10 +50,27 @@ test('the grader counts events such as elections and log repairs, and warns if i
     snapshots: 0,
     installs: 0,
   });
-  const enough = { ...reach, elections: 10, commitsAcrossTerms: 12 };
-  assert.deepEqual(reachLines('election', enough), ['10 elections']);
-  assert.deepEqual(unreachedAims('replication', enough), ['repairedLogs']);
-  assert.match(reachLines('replication', enough).join('\n'), /^Warning: .* too few repaired logs/m);
+  assert.equal(reachLine('election', reach.total), '2 elections');
+  assert.deepEqual(reach.unreached, ['elections', 'writes', 'repairedLogs', 'commitsAcrossTerms']);
+});
+
+test('an aim must be reached in small and in large clusters', () => {
+  const reach = new StageReach('election');
+  const addElections = (nodes: number) => {
+    const steps = [
+      ...electWith('n1', 'n2'),
+      deliver('n1', 'n3', 'RequestVote', { withReply: true }),
+    ];
+    const run = nodesOfClass(PaperRaft)(replayTrace({ nodes, seed: 1, steps }));
+    for (let count = 0; count < 1000; count += 1) reach.add(run);
+  };
+  addElections(3);
+  assert.match(
+    reach.shortfallLines.join('\n'),
+    /elections in clusters of more than 3 nodes, and got 0/,
+  );
+  addElections(5);
+  assert.deepEqual(reach.unreached, []);
 });
 
 test('the grader does not fail a correct Raft for lack of progress when the leader changes right after the last write', () => {
@@ -107,12 +122,11 @@ test('the lab grader does not report a slow but correct Raft implementation as s
 });
 
 test('the grader tells snapshots taken from snapshots installed, and counts only retries that succeed', () => {
-  const reach = emptyReach();
+  const reach = new StageReach('snapshots');
   const retries = ['n2', 'n1'].map(
     (node): LabStep => ({ type: 'retry', node, key: 'x', value: '1' }),
   );
-  addReach(
-    reach,
+  reach.add(
     runScenario([
       ...compacted,
       deliver('n1', 'n3', 'InstallSnapshot'),
@@ -121,9 +135,5 @@ test('the grader tells snapshots taken from snapshots installed, and counts only
       snapshotAt('n1'),
     ]),
   );
-  assert.deepEqual(reach, { ...emptyReach(), elections: 1, snapshots: 2, installs: 1, retries: 1 });
-  assert.deepEqual(unreachedAims('snapshots', { ...reach, snapshots: 10, installs: 9 }), [
-    'restarts',
-    'installs',
-  ]);
+  assert.partialDeepStrictEqual(reach.total, { snapshots: 2, installs: 1, retries: 1 });
 });

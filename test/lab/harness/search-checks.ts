@@ -6,13 +6,13 @@
 import assert from 'node:assert/strict';
 import { Prng } from '../../../src/core/base/index.ts';
 import {
-  addReach,
   departuresOf,
-  emptyReach,
   failureLines,
   type LabStage,
+  obstacleIn,
+  StageReach,
+  trialRoundsMax,
   trialsOf,
-  unreachedAims,
 } from '../../../src/lab/harness/index.ts';
 import { Explorer } from '../../../src/lab/harness/search/explorer.ts';
 import { endFaults, runAtRandom } from '../../../src/lab/harness/search/random-run.ts';
@@ -58,13 +58,17 @@ export function assertBlameless(NodeClass: AnyNodeClass, stage: LabStage, seed: 
  */
 export function assertPassesCleanly(NodeClass: AnyNodeClass, stage: LabStage): void {
   const nodes = new CountedNodes(NodeClass);
-  const reach = emptyReach();
-  for (const trial of trialsOf(stage, 1)) {
-    const task = trial((run) => {
-      assert.deepEqual(departuresOf(run.records), []);
-      addReach(reach, run);
-    });
-    assert.equal(nodes.run(task), null);
+  const reach = new StageReach(stage);
+  // A correct design must be far from the last round, so that no seed fails it.
+  for (let round = 0; round < trialRoundsMax / 2 && reach.unreached.length > 0; round += 1) {
+    for (const trial of trialsOf(stage, 1, round)) {
+      const task = trial((run, departures) => {
+        assert.deepEqual(departures, []);
+        assert.equal(obstacleIn(run.records, powersOfStage(stage).writes), null);
+        reach.add(run);
+      });
+      assert.equal(nodes.run(task), null);
+    }
   }
-  assert.deepEqual(unreachedAims(stage, reach), []);
+  assert.deepEqual(reach.unreached, []);
 }

@@ -173,7 +173,6 @@ test('every field of a Done line and of the messages of Figure 2 is passed on, a
     leaderId: 'n2',
     nextIndex: { n2: 1 },
     matchIndex: { n2: 0 },
-    wholeMessages: true,
   };
   for (const [dest, body] of [
     ['lab', { type: 'Done', ...state, ...optional }],

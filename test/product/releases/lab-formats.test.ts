@@ -131,10 +131,11 @@ test('replaying a lab failure report that ends with an idle cluster (format vers
   assert.match(harms[0]?.text ?? '', /without faults or new requests/);
 });
 
-test("an answer in version 4 of the lab's protocol keeps its snapshot and its declaration of whole messages", () => {
+test("an answer in version 4 of the lab's protocol keeps its snapshot, and cannot turn cut messages off", () => {
   const line = fixtureText('f2dae38', 'lab-protocol.jsonl');
+  const { wholeMessages: _, ...done } = JSON.parse(line).body;
   assert.deepEqual(new AnswerReader({ nodeId: 'n1', nodeIds: ['n1'] }).take(line), {
     messages: [],
-    done: JSON.parse(line).body,
+    done,
   });
 });

@@ -20,6 +20,7 @@ import {
 import { rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { before, describe, type TestContext, test } from 'node:test';
+import { Prng } from '../../../src/core/base/index.ts';
 import { labStages } from '../../../src/lab/harness/index.ts';
 import { writeNewFiles } from '../../../src/programs/cli/cluster/lab/init-files.ts';
 import {
@@ -144,12 +145,19 @@ function gradescope() {
   execFileSync('./run_autograder', { cwd, env, stdio: 'pipe' });
   const results = read('results/results.json');
   assert.ok(!results.includes(seed));
-  const tests: { name: string; score: number; max_score: number; output: string }[] =
-    JSON.parse(results).tests;
+  const { tests, ...settings } = JSON.parse(results) as {
+    tests: { name: string; score: number; output: string; visibility?: string }[];
+  };
+  assert.deepEqual(settings, { test_output_format: 'text', visibility: 'after_due_date' });
+  const shown = tests.filter(({ visibility }) => visibility === 'visible');
+  const graded = tests.filter(({ visibility }) => visibility === undefined);
+  assert.ok(shown.every(({ score }) => score === 0));
   return {
-    names: tests.map(({ name }) => name),
-    scores: tests.map(({ score }) => score),
-    output: tests.map(({ output }) => output).join('\n'),
+    shown,
+    names: graded.map(({ name }) => name),
+    scores: graded.map(({ score }) => score),
+    output: shown.map(({ output }) => output).join('\n'),
+    laterOutput: graded.map(({ output }) => output).join('\n'),
   };
 }
 
@@ -169,6 +177,7 @@ const printsItsDraw = () =>
     console.error('drew', JSON.parse(line).random);
     process.exit(1);
   });`);
+const firstDraw = (digits: string) => new Prng(Number(digits)).next();
 const drawn = (report: string) => /drew [\d.]+/.exec(report)?.[0] ?? assert.fail(report);
 
 async function assertNoPoints(files: ReadonlyMap<string, string>, reason: RegExp): Promise<void> {
@@ -288,13 +297,24 @@ describe('autograder sandbox', { skip }, () => {
 });
 
 describe('autograder setup', { skip }, () => {
-  test("the autograder uses the teacher's secret random seed on Gradescope, but not on GitHub", async (t) => {
+  test('a student at once sees the full report for the public seed, as on GitHub', async () => {
     await submit(printsItsDraw());
-    const first = drawn(gradescope().output);
-    assert.equal(drawn(gradescope().output), first);
-    assert.notEqual(drawn(github().stdout), first);
+    const { output, laterOutput } = gradescope();
+    assert.equal(drawn(output), `drew ${firstDraw('1')}`);
+    assert.equal(drawn(github().stdout), drawn(output));
+    assert.match(laterOutput, /^This stage did not pass with the public seed/);
+  });
+
+  test('the secret seed decides the points, and changes nothing that a student sees before the due date', async (t) => {
+    edit(t, 'grade.mjs', /points = \{.*?\}/s, 'points = { election: 1 }');
+    const failsWithSeed = `onStart() { if (this.random === ${firstDraw(seed)}) throw new Error('drew ' + this.random);`;
+    await submit(solution('js', 'onStart() {', failsWithSeed));
+    const caught = gradescope();
+    assert.deepEqual([caught.scores, drawn(caught.laterOutput)], [[0], `drew ${firstDraw(seed)}`]);
     edit(t, 'seed.txt', seed, '123456789');
-    assert.notEqual(drawn(gradescope().output), first);
+    const missed = gradescope();
+    assert.deepEqual([missed.scores, missed.output], [[1], 'Passed.']);
+    assert.deepEqual(caught.shown, missed.shown);
   });
 
   test('without a seed, the autograder grades nothing on Gradescope, but still gives feedback on GitHub', async (t) => {
@@ -345,11 +365,7 @@ describe('an autograder that runs out of memory', { skip }, () => {
 
 describe("the autograder's seed", { skip }, () => {
   const utf16 = (text: string) => Buffer.from(text, 'utf16le');
-  let plainDraw = '';
-  before(async () => {
-    await submit(printsItsDraw());
-    plainDraw = drawn(gradescope().output);
-  });
+  before(() => submit(printsItsDraw()));
 
   for (const [form, content] of [
     ['UTF-16, as Windows PowerShell writes it', utf16(`\ufeff${seed}\r\n`)],
@@ -360,7 +376,9 @@ describe("the autograder's seed", { skip }, () => {
     test(`seed.txt gives the same seed when it is saved as ${form}`, (t) => {
       put(t, 'seed.txt', content);
       build(0);
-      assert.equal(drawn(gradescope().output), plainDraw);
+      // Go on to the secret seed although the public one fails, which saves a whole stage.
+      edit(t, 'grade.mjs', /const passed = open.*/, 'const passed = Object.keys(points);');
+      assert.equal(drawn(gradescope().laterOutput), `drew ${firstDraw(seed)}`);
     });
   }
 
@@ -395,8 +413,13 @@ describe("the autograder's build", { skip }, () => {
     ['a misspelled stage', 'election:', 'elections:', /set points to .*election, replication/],
     ['no stages', /points = \{.*?\}/s, 'points = {}', /set points to .*one or more/],
     ['points that are not a number', 'kv: 15', "kv: 'ten'", /set points\.kv to a number/],
-    ['an unknown visibility', "= 'visible'", "= 'after_due'", /visibility to .*'after_due_date'/],
-    ['a time limit with a unit', '= 420', "= '7m'", /checkSecondsMax to a whole number of/],
+    [
+      'an unknown visibility',
+      "= 'after_due_date'",
+      "= 'after_due'",
+      /visibility to .*'after_due_date'/,
+    ],
+    ['a time limit with a unit', '= 220', "= '7m'", /checkSecondsMax to a whole number of/],
     ['no time to compile', '= 120', '= 0', /buildSecondsMax to a whole number of/],
     ['a command that is not a list', "['./raft']", "'./raft'", /set languages to a list/],
     ['a language that is not installed', '[python,', "['pypy9',", /Install pypy9 in setup\.sh/],

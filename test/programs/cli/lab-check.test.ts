@@ -29,7 +29,7 @@ test('a check that passes names the next stage, and says why it left out the sta
   );
   assert.match(
     (await shown(['snapshots'], { wholeMessages: true })).join(),
-    /declared wholeMessages/,
+    /With --whole-messages, the lab cut no message short/,
   );
 });
 
@@ -51,7 +51,7 @@ test('a check shows three warnings at most, and does not repeat the cause of its
 });
 
 test('a node that exits at once fails the check, which prints the command to repeat it with the same options', async (t) => {
-  const flags = '--stage replication --seed 0 --strict --timeout 60 --no-save --';
+  const flags = '--stage replication --seed 0 --strict --whole-messages --timeout 60 --no-save --';
   const { code, stdout } = await programInProcess(t).run(
     'lab',
     'check',

@@ -61,16 +61,16 @@ function diskAfter(
 export function afterAnswer(
   before: LabNodeState,
   input: LabInput,
-  { done, messages }: LabAnswer,
+  { done, messages, wholeMessages = false }: LabAnswer,
   log: readonly LabEntry[],
   nowMs: number,
 ): LabNodeState {
   const { role, currentTerm, votedFor } = done;
-  const declared = input.body.type === 'Init' ? done : before;
+  const starts = input.body.type === 'Init';
   return {
     id: before.id,
-    protocolVersion: declared.protocolVersion ?? undeclaredVersion,
-    wholeMessages: declared.wholeMessages ?? false,
+    protocolVersion: (starts ? done : before).protocolVersion ?? undeclaredVersion,
+    wholeMessages: starts ? wholeMessages : before.wholeMessages,
     snapshot: done.snapshot ?? before.snapshot,
     hasTransferred:
       before.hasTransferred ||

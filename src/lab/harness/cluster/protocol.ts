@@ -70,7 +70,7 @@ export interface AppendEntriesBody {
   readonly leaderId: string;
   readonly prevLogIndex: number;
   readonly prevLogTerm: number;
-  /** The lab may deliver only a prefix of this list, unless the node declares `wholeMessages`. */
+  /** The lab may deliver only a prefix of this list. */
   readonly entries: readonly LabEntry[];
   readonly leaderCommit: number;
 }
@@ -183,8 +183,6 @@ export interface DoneBody {
   readonly matchIndex?: Readonly<Record<string, number>>;
   /** Counts in the answer to `Init`. */
   readonly protocolVersion?: number;
-  /** Counts in the answer to `Init`. If true, the lab never cuts short an AppendEntries on its way to this node. */
-  readonly wholeMessages?: boolean;
 }
 
 /** A node's complete response to one input. */
@@ -193,6 +191,8 @@ export interface LabAnswer {
   readonly done: DoneBody;
   /** What the node wrote to stderr while handling the input. */
   readonly stderr: string;
+  /** Only the grader sets this, in the answer to `Init`. The lab then cuts no AppendEntries on its way to this node. */
+  readonly wholeMessages?: boolean;
 }
 
 /** Describes why a program gave no usable answer. */

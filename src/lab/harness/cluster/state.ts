@@ -20,7 +20,7 @@ import type {
 export interface LabNodeState extends Omit<LabDisk, 'custom' | 'snapshot'> {
   readonly id: string;
   readonly protocolVersion: number;
-  /** Whether the node has declared that its messages must not be cut short. */
+  /** Whether the grader was told to cut no message short. */
   readonly wholeMessages: boolean;
   readonly snapshot: LabSnapshot | null;
   /** Whether the node has sent or received a snapshot, or a part of one, since it started. */

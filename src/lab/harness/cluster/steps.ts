@@ -17,7 +17,7 @@ export interface DeliverStep extends MessageName {
   readonly type: 'deliver';
   /** Also delivers the receiver's reply, in the same step. The reply to a custom message may have any type. */
   readonly withReply?: boolean;
-  /** Truncates an AppendEntries to at most this many entries, unless the node declares `wholeMessages`. */
+  /** Truncates an AppendEntries to at most this many entries, unless the option `wholeMessages` is set. */
   readonly entriesMax?: number;
   /** Duplicates the message: a copy stays in the network. */
   readonly keepsCopy?: boolean;

@@ -12,7 +12,7 @@ import type { LabFailure, StepRecord } from '../judge/harm.ts';
 import { replayTrace } from '../judge/judged-run.ts';
 
 const adviceForAdapters =
-  'An adapter for a library can turn cuts off, with "wholeMessages": true in its answer to Init.';
+  'To grade a library that cannot take cuts, turn them off with --whole-messages, or with the option wholeMessages.';
 
 interface Cut {
   readonly sent: AppendEntriesBody;

@@ -103,11 +103,17 @@ export function warningLines(
   records: readonly StepRecord[],
   departure: LikelyCause,
   isStarter = false,
+  heading = 'Warning',
 ): string[] {
   const { step, text } = departure;
   const sentence = stepSentences(records.slice(Math.max(0, step - 1), step + 1)).at(-1);
   const onCut = sentencesOnCut(records[step], isStarter).map((line) => `  ${line}`);
-  const lines = [`Warning: ${text}`, `  The step: ${sentence}`, ...onCut, ...ruleLines(departure)];
+  const lines = [
+    `${heading}: ${text}`,
+    `  The step: ${sentence}`,
+    ...onCut,
+    ...ruleLines(departure),
+  ];
   return lines.map((line) => withVisibleControls(line));
 }
 

@@ -8,7 +8,7 @@ import { electionRules } from './rules/election-rules.ts';
 import { followerRules } from './rules/follower-rules.ts';
 import { harmLinks } from './rules/harm-links.ts';
 import { leaderRules } from './rules/leader-rules.ts';
-import { renamedMessageRule, renamingIn } from './rules/renamed-messages.ts';
+import { renamingIn } from './rules/renamed-messages.ts';
 import { resendRules } from './rules/resend-rules.ts';
 import type { PaperRule } from './rules/rule.ts';
 import { RunMemory } from './rules/run-memory.ts';
@@ -34,10 +34,10 @@ const paperRules = [
 ];
 const firmRules = paperRules.filter(({ needsHarm }) => !needsHarm);
 
-function causeOf(
+export function causeOf(
   turn: LabTurn,
   step: number,
-  paperRule: PaperRule,
+  paperRule: Pick<PaperRule, 'rule'>,
   violation: string,
 ): LikelyCause {
   const [rule = '', section = ''] = paperRule.rule.split(' §');
@@ -72,10 +72,7 @@ function hasRenamedMessages(memory: RunMemory): boolean {
 
 /** Returns all departures in order. Pass the original `records`: messages are matched by object identity. */
 export function departuresOf(records: readonly StepRecord[]): LikelyCause[] {
-  const memory = new RunMemory(records);
-  return [
-    ...departures(records, memory, hasRenamedMessages(memory) ? [renamedMessageRule] : firmRules),
-  ];
+  return [...departures(records, new RunMemory(records), firmRules)];
 }
 
 /** Returns the first departure that is linked to the harm. It too needs the original `records`. */

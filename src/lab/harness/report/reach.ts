@@ -3,7 +3,6 @@
 import { joinNames } from '../../../core/base/index.ts';
 import { installsSnapshot, snapshotIndexOf } from '../cluster/snapshots.ts';
 import type { LabTurn } from '../cluster/state.ts';
-import { sharedLength } from '../judge/entries.ts';
 import type { JudgedRun } from '../judge/judged-run.ts';
 import type { LabStage } from '../search/stages.ts';
 
@@ -11,6 +10,8 @@ import type { LabStage } from '../search/stages.ts';
 export interface LabReach {
   /** A node became leader. */
   elections: number;
+  /** A SET succeeded. */
+  writes: number;
   /** A follower replaced entries that conflicted with the leader's. */
   repairedLogs: number;
   /** A leader committed entries of an earlier term. */
@@ -28,11 +29,9 @@ export interface LabReach {
 
 type Aim = keyof LabReach;
 
-/** An aim that is reached less often than this has hardly been tested. */
-const countMin = 10;
-
 const aimNames: Readonly<Record<Aim, string>> = {
   elections: 'elections',
+  writes: 'acknowledged writes',
   repairedLogs: 'repaired logs',
   commitsAcrossTerms: 'commits across terms',
   restarts: 'restarts',
@@ -42,64 +41,126 @@ const aimNames: Readonly<Record<Aim, string>> = {
   installs: 'snapshots installed',
 };
 
-const aimsOfStage: Readonly<Record<LabStage, readonly Aim[]>> = {
-  election: ['elections'],
-  replication: ['elections', 'repairedLogs', 'commitsAcrossTerms'],
-  persistence: ['elections', 'repairedLogs', 'restarts'],
-  kv: ['elections', 'restarts', 'reads'],
-  retries: ['elections', 'restarts', 'retries'],
-  snapshots: ['restarts', 'snapshots', 'installs'],
+/**
+ * How often a stage must reach each of its aims, both in small and in large clusters. Each count is about two fifths of
+ * what the model solution reaches, so that a design with more messages, such as PreVote, rarely needs a second round.
+ */
+const countsMin: Readonly<Record<LabStage, Partial<LabReach>>> = {
+  election: { elections: 110 },
+  replication: { elections: 320, writes: 260, repairedLogs: 60, commitsAcrossTerms: 85 },
+  persistence: { elections: 170, writes: 120, repairedLogs: 35, restarts: 110 },
+  kv: { elections: 150, restarts: 80, reads: 75 },
+  retries: { elections: 35, restarts: 20, retries: 8 },
+  snapshots: { restarts: 50, snapshots: 150, installs: 25 },
 };
 
-export function emptyReach(): LabReach {
-  return {
-    elections: 0,
-    repairedLogs: 0,
-    commitsAcrossTerms: 0,
-    restarts: 0,
-    reads: 0,
-    retries: 0,
-    snapshots: 0,
-    installs: 0,
+/** Some mistakes, such as counting a vote twice, do harm only where a majority is more than two nodes. */
+const smallNodesMax = 3;
+
+function aimsOf(stage: LabStage): Aim[] {
+  return Object.keys(countsMin[stage]) as Aim[];
+}
+
+function emptyReach(): LabReach {
+  return Object.fromEntries(Object.keys(aimNames).map((aim) => [aim, 0])) as Record<Aim, number>;
+}
+
+export class StageReach {
+  readonly total = emptyReach();
+  readonly #stage: LabStage;
+  readonly #small = emptyReach();
+  readonly #large = emptyReach();
+
+  constructor(stage: LabStage) {
+    this.#stage = stage;
+  }
+
+  add(run: JudgedRun): void {
+    const ofSize = run.moment.nodes.length <= smallNodesMax ? this.#small : this.#large;
+    for (const aim of aimsIn(run)) {
+      this.total[aim] += 1;
+      ofSize[aim] += 1;
+    }
+  }
+
+  /** The aims of the stage that have been reached too rarely for a pass. */
+  get unreached(): Aim[] {
+    return aimsOf(this.#stage).filter((aim) => this.#shortfallOf(aim));
+  }
+
+  /** Says why the stage does not pass, if some of its aims are unreached. */
+  get shortfallLines(): string[] {
+    const names = joinNames(this.unreached.map((aim) => aimNames[aim]));
+    return [
+      `The lab could cause too few ${names} amid its faults, so it has not tested this stage.`,
+      ...this.unreached.map((aim) => `  ${this.#shortfallOf(aim)}`),
+      'The lab fires timers early, and delivers messages without any delay. Act on each timeout, message and request when it comes, whatever nowMs says. A node that counts timeouts as ticks must stand within 30 of them.',
+      ...(this.unreached.includes('installs')
+        ? ['A leader must discard the entries that its snapshot covers, or keep only a few.']
+        : []),
+    ];
+  }
+
+  #shortfallOf(aim: Aim): string | null {
+    const needed = countsMin[this.#stage][aim] ?? 0;
+    const count = Math.min(this.#small[aim], this.#large[aim]);
+    if (count >= needed) return null;
+    const size = count === this.#small[aim] ? 'up to' : 'more than';
+    return `It needs ${needed} ${aimNames[aim]} in clusters of ${size} ${smallNodesMax} nodes, and got ${count}.`;
+  }
+}
+
+/** Lists an aim each time that the run reaches it. */
+function aimsIn({ records, moment }: JudgedRun): Aim[] {
+  const firsts = new Set<string>();
+  /** A term has one election and one first commit, however often its leader reports them. */
+  const isFirst = (aim: Aim, { after }: LabTurn) => {
+    if (aim !== 'elections' && aim !== 'commitsAcrossTerms') return true;
+    return firsts.size < firsts.add(`${aim} ${after.currentTerm}`).size;
   };
+  const amidFaults = new Set<number | null>();
+  const aims: Aim[] = [];
+  for (const { step, turns } of records) {
+    for (const turn of turns) {
+      const reached = aimsOfTurn(turn).filter((aim) => isFirst(aim, turn));
+      if (!step || step.type === 'calm') continue;
+      amidFaults.add(turn.number);
+      aims.push(...reached);
+    }
+  }
+  for (const { command, reply, answeredInTurn, isRetry } of moment.calls) {
+    if (!reply?.ok || !amidFaults.has(answeredInTurn)) continue;
+    aims.push(command.op === 'get' ? 'reads' : 'writes');
+    if (isRetry) aims.push('retries');
+  }
+  return aims;
 }
 
-export function addReach(reach: LabReach, { records, moment }: JudgedRun): void {
-  const turns = records.flatMap((record) =>
-    !record.step || record.step.type === 'calm' ? [] : record.turns,
-  );
-  for (const turn of turns) addTurn(reach, turn);
-  const served = moment.calls.filter(
-    ({ reply, answeredInTurn }) =>
-      reply?.ok && turns.some(({ number }) => number === answeredInTurn),
-  );
-  reach.reads += served.filter(({ command }) => command.op === 'get').length;
-  reach.retries += served.filter(({ isRetry }) => isRetry).length;
-}
-
-function addTurn(reach: LabReach, turn: LabTurn): void {
+function aimsOfTurn(turn: LabTurn): Aim[] {
   const { input, before, after } = turn;
+  const aims: Aim[] = [];
   if (snapshotIndexOf(after) > snapshotIndexOf(before))
-    reach[installsSnapshot(turn) ? 'installs' : 'snapshots'] += 1;
-  if (input.body.type === 'Init') reach.restarts += 1;
-  if (sharedLength(before.log, after.log) < before.log.length) reach.repairedLogs += 1;
-  if (after.role !== 'leader') return;
-  if (before.role !== 'leader') reach.elections += 1;
+    aims.push(installsSnapshot(turn) ? 'installs' : 'snapshots');
+  if (input.body.type === 'Init') aims.push('restarts');
+  if (repairsLog(turn)) aims.push('repairedLogs');
+  if (after.role !== 'leader') return aims;
+  if (before.role !== 'leader') aims.push('elections');
   const oldest = after.commitIndex > before.commitIndex && after.log[before.commitIndex];
-  if (oldest && oldest.term < after.currentTerm) reach.commitsAcrossTerms += 1;
+  if (oldest && oldest.term < after.currentTerm) aims.push('commitsAcrossTerms');
+  return aims;
 }
 
-export function unreachedAims(stage: LabStage, reach: LabReach): Aim[] {
-  return aimsOfStage[stage].filter((aim) => reach[aim] < countMin);
+function repairsLog({ input: { body }, before, after }: LabTurn): boolean {
+  if (body.type !== 'AppendEntries' || before.log === after.log) return false;
+  return body.entries.some(({ term }, at) => {
+    const [old, now] = [before.log[body.prevLogIndex + at], after.log[body.prevLogIndex + at]];
+    return old !== undefined && old.term !== term && now?.term === term;
+  });
 }
 
-/** Describes what a passed stage rests on, and warns if that is too little. */
-export function reachLines(stage: LabStage, reach: LabReach): string[] {
-  const counts = aimsOfStage[stage].map((aim) => `${reach[aim]} ${aimNames[aim]}`).join(', ');
-  const missed = unreachedAims(stage, reach).map((aim) => aimNames[aim]);
-  if (missed.length === 0) return [counts];
-  return [
-    counts,
-    `Warning: this pass says little, because the lab could cause too few ${joinNames(missed)} during faults. It expects a node to act on each timeout and message, as in Figure 2.`,
-  ];
+/** Describes what a passed stage rests on. */
+export function reachLine(stage: LabStage, reach: LabReach): string {
+  return aimsOf(stage)
+    .map((aim) => `${reach[aim]} ${aimNames[aim]}`)
+    .join(', ');
 }

@@ -235,6 +235,17 @@ const repeatMeetsFirstCopy: PlainRun = function* (explorer) {
   yield* explorer.calm();
 };
 
+/** n2 confirms a part of the log twice: first for a whole request, and then for a cut one. n1 must treat both alike. */
+const partsAreConfirmed: PlainRun = function* (explorer) {
+  yield* leadWithout(explorer, null, 'n1');
+  yield* explorer.write('n1', 'x');
+  const whole = yield* explorer.appendEntries('n1', 'n2');
+  yield* explorer.write('n1', 'x');
+  if (whole) yield* explorer.exchange(whole);
+  yield* explorer.write('n1', 'x');
+  yield* explorer.replicate('n1', 'n2', explorer.node('n1').log.length - 1);
+};
+
 export const commitRuns: AimedRuns = {
   replication: [
     [3, entriesAreOvertaken],
@@ -252,6 +263,7 @@ export const commitRuns: AimedRuns = {
     [5, followerRefuses],
     [5, confirmationIsOutdated],
     [5, followersAreStaggered],
+    [3, partsAreConfirmed],
   ],
   persistence: [
     [3, nobodyWrites],

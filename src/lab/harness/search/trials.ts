@@ -48,6 +48,12 @@ const randomTrials = [
   },
 ];
 
+/**
+ * A node may need more inputs than the model solution to get as far, or may evade some runs. So a stage gets more rounds
+ * of random trials, up to this many in all, until it has reached its aims.
+ */
+export const trialRoundsMax = 5;
+
 /** Long enough for a leader that wrongly steps down, after a failed quorum check for example, to do so. */
 const tenureTimeouts = 4;
 
@@ -114,18 +120,21 @@ export function scriptedTrialsOf(stage: LabStage): readonly LabTrial[] {
   return runs.map(({ nodes, run, seed }, at) => plainTrial(stage, run, nodes, seed ?? at + 1));
 }
 
-export function randomTrialsOf(stage: LabStage, seed: number): readonly LabTrial[] {
+export function randomTrialsOf(stage: LabStage, seed: number, round = 0): readonly LabTrial[] {
   const seeds = new Prng(seed * seedStride + labStages.indexOf(stage));
-  return randomTrials.flatMap((kind) =>
-    Array.from({ length: kind.counts[stage] }, () => seeds.below(2 ** 31)).map(
-      (own): LabTrial =>
-        (onRun) =>
-          new RandomTrial(stage, kind, own).search(onRun),
-    ),
-  );
+  const drawRound = () =>
+    randomTrials.flatMap((kind) =>
+      Array.from({ length: kind.counts[stage] }, () => seeds.below(2 ** 31)).map(
+        (own): LabTrial =>
+          (onRun) =>
+            new RandomTrial(stage, kind, own).search(onRun),
+      ),
+    );
+  for (let earlier = 0; earlier < round; earlier += 1) drawRound();
+  return drawRound();
 }
 
-/** Returns the trials of a grading stage, simplest first. */
-export function trialsOf(stage: LabStage, seed: number): readonly LabTrial[] {
-  return [...scriptedTrialsOf(stage), ...randomTrialsOf(stage, seed)];
+/** Returns one round of the trials of a grading stage, simplest first. */
+export function trialsOf(stage: LabStage, seed: number, round = 0): readonly LabTrial[] {
+  return [...(round === 0 ? scriptedTrialsOf(stage) : []), ...randomTrialsOf(stage, seed, round)];
 }

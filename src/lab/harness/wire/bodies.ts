@@ -105,7 +105,6 @@ const doneKinds = kindsOf({
   leaderId: optional(nodeId),
   nextIndex: optional(indexByNode),
   matchIndex: optional(indexByNode),
-  wholeMessages: optional(flag),
 });
 const doneNames = new Set(['type', ...doneKinds.map(([name]) => name)]);
 

@@ -3,8 +3,6 @@
 import { isCustomBody, type PaperBody } from '../../cluster/protocol.ts';
 import { bringsSnapshot, snapshotIndexOf } from '../../cluster/snapshots.ts';
 import type { LabTurn } from '../../cluster/state.ts';
-import type { PaperRule } from './rule.ts';
-import type { RunMemory } from './run-memory.ts';
 
 /** Returns the message of Figure 2 that has the effect which this turn's input had. */
 function typeByEffect({ input: { src }, before, after }: LabTurn): PaperBody['type'] | null {
@@ -24,7 +22,7 @@ function typeByEffect({ input: { src }, before, after }: LabTurn): PaperBody['ty
 /** Finds a custom message that stands for one of Figure 2, of which the run has none. Returns both types. */
 export function renamingIn(
   turn: LabTurn,
-  { sentTypes }: RunMemory,
+  { sentTypes }: { readonly sentTypes: ReadonlySet<string> },
 ): readonly [own: string, standard: string] | null {
   const { src, body } = turn.input;
   if (turn.fault || bringsSnapshot(body)) return null;
@@ -33,12 +31,3 @@ export function renamingIn(
   const standard = reply ? `${body.type}Reply` : isCustomBody(body) && typeByEffect(turn);
   return standard && !sentTypes.has(standard) ? [(reply ? reply.body : body).type, standard] : null;
 }
-
-export const renamedMessageRule: PaperRule = {
-  rule: 'The lab steers its search, and finds causes, by the names RequestVote, RequestVoteReply, AppendEntries and AppendEntriesReply. Give these four messages their standard names and fields. Your own fields can stay. §5.1',
-  leadsTo: [],
-  check: (turn, memory) => {
-    const types = renamingIn(turn, memory);
-    return types && `uses ${types[0]} in place of ${types[1]}, so a pass means little`;
-  },
-};

@@ -14,7 +14,7 @@ import {
   isAdvice,
   type LabStage,
   labStages,
-  reachLines,
+  reachLine,
   scriptedTrialsOf,
   stageDescriptions,
 } from '../../../../lab/harness/index.ts';
@@ -74,9 +74,9 @@ export class CheckDisplay {
         return;
       case 'passed':
         this.#say(`${news.stage.padEnd(stageWidth)}  passed: ${stageDescriptions[news.stage]}`);
-        for (const line of reachLines(news.stage, news.reached)) {
-          this.#say(fitted(' '.repeat(stageWidth + 2) + line).join('\n'));
-        }
+        this.#say(
+          fitted(' '.repeat(stageWidth + 2) + reachLine(news.stage, news.reached)).join('\n'),
+        );
         return;
       default:
         unreachable(news);
@@ -88,7 +88,7 @@ export class CheckDisplay {
     { stages, failure, file, departures, wholeMessages }: LabGrade,
     replayCommand: (stage: LabStage) => string,
   ): void {
-    if (wholeMessages) print('The node declared wholeMessages, so the lab cut no message short.');
+    if (wholeMessages) print('With --whole-messages, the lab cut no message short.');
     const warnings = departures.filter(({ rule }) => rule !== failure?.cause?.rule);
     const shown = warnings
       .slice(0, warningsShownMax)

@@ -25,6 +25,7 @@ interface LabCheckFlags {
   readonly seed: number;
   readonly save: boolean;
   readonly strict?: boolean;
+  readonly wholeMessages?: boolean;
   readonly timeout?: number;
 }
 
@@ -43,6 +44,7 @@ export function defineLabCheck(verb: Command, argv: readonly string[]): void {
     )
     .option('--seed <number>', 'seed of the trials', readWhole(0, labSeedMax), defaultLabSeed)
     .option('--strict', 'fail a stage on a warning')
+    .option('--whole-messages', 'cut no message short, for a library that cannot take that')
     .option('--timeout <seconds>', 'limit the whole check', readSeconds(1, labTimeoutMsMax / 1000))
     .option('--no-save', `neither read nor write ./${failuresFolder}`)
     .action((command: string[], flags: LabCheckFlags) => {
@@ -74,7 +76,7 @@ async function labCheck(command: string[], flags: LabCheckFlags, isJson: boolean
   // Assume failure until grading ends, so that an interrupted check does not exit with 0.
   process.exitCode = exitCodes.failed;
   onOutputLost(() => process.exit());
-  const { stage, seed, save, strict, timeout } = flags;
+  const { stage, seed, save, strict, wholeMessages, timeout } = flags;
   const stages = stage && [stage];
   const display = new CheckDisplay(isJson);
   display.begin(command, seed);
@@ -84,6 +86,7 @@ async function labCheck(command: string[], flags: LabCheckFlags, isJson: boolean
       stages,
       seed,
       strict,
+      wholeMessages,
       timeoutMs: timeout && Math.round(timeout * 1000),
       failuresDir: save ? failuresFolder : undefined,
       onProgress: (progress) => display.showProgress(progress),
@@ -97,10 +100,12 @@ async function labCheck(command: string[], flags: LabCheckFlags, isJson: boolean
 }
 
 /** Returns the flags that repeat one stage of this check. */
-function replayFlags(stage: LabStage, { seed, strict, timeout, save }: LabCheckFlags): string[] {
+function replayFlags(stage: LabStage, flags: LabCheckFlags): string[] {
+  const { seed, strict, wholeMessages, timeout, save } = flags;
   return [
     ...['--stage', stage, '--seed', String(seed)],
     ...(strict ? ['--strict'] : []),
+    ...(wholeMessages ? ['--whole-messages'] : []),
     ...(timeout ? ['--timeout', String(timeout)] : []),
     ...(save ? [] : ['--no-save']),
   ];
