@@ -73,8 +73,8 @@ test('each kind of impossible table gets its own reason', () => {
 });
 
 test('a name that calls its node the leader is said to be unchecked', () => {
-  const [past] = answerLines('S1 (leader, term 1): 1; S2: 1 1; S3: 1');
-  assert.match(past?.at(-1) ?? '', /^"S1 \(leader, term 1\)" is read as a mere name\./);
+  const [past] = answerLines('leader: 1 1; S2: 1 1; S3: 1');
+  assert.match(past?.at(-1) ?? '', /^"leader" is read as a mere name\./);
 });
 
 test('safe entries that not all nodes have are explained by the votes that a candidate needs', () => {

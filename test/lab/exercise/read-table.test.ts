@@ -2,9 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Prng } from '../../../src/core/base/index.ts';
 import { readTable, tableText } from '../../../src/lab/harness/exercise/index.ts';
-import { pastedTable } from './pasted-tables.ts';
+import { checkPastes } from './check-pastes.ts';
 
 const logs = [[1, 1, 2], [1], []];
 
@@ -14,20 +13,20 @@ const forms: Readonly<Record<string, readonly string[]>> = {
     'n1: 1 1 2; n2: 1; n3:',
     'n1:1,1,2;n2:1;n3:;',
     'n1: 1 1 2, n2: 1, n3: -',
-    '1 1 2; 1;',
+    '1 1 2; 1; -',
     '1 1 2\n1\n-',
     '[[1, 1, 2], [1], []]',
     '[\n[1,1,2],\n[1],\n[],\n]',
-    '1\t1\t2\n1\t\t\n\t\t',
+    '1\t1\t2\n1\t\t\n-\t\t',
     '1 1 2\n1\n--',
     'n1: 1 1 2;\r\nn2: 1;\r\nn3: (empty);\r\n',
     'Figure 3\n\nn1: 1 1 2\n\nn2: 1\n\nn3:\n\nWhich of these can win; and why?',
-    'Homework 2: the logs after term 2\n1 1 2\n1\n-',
+    'Homework 2: the logs after a restart\n1 1 2\n1\n-',
     'Logs:\nn1 1 1 2\nn2 1\nn3',
     'Week 3\n    1 2 3\nn1: 1 1 2\nn2: 1\nn3:',
     'index: 1 2 3\n1 1 2\n1\n-',
     '```text\nlog index 1 2 3 4\n- n1: 1 1 2\n- n2: 1\n- n3: empty\n```',
-    '| 1 | 2 | 3 |\n|-|-|-|\n| 1 | 1 | 2 |\n| 1 | | |\n| | | |',
+    '| 1 | 2 | 3 |\n|-|-|-|\n| 1 | 1 | 2 |\n| 1 | | |\n| - | | |',
   ],
   'S1,S2,S3': [
     '## Exercise 1\n\n| | 1 | 2 | 3 |\n|---|:-:|---|---|\n| **S1** | 1 | 1 | 2 |\n| S2 | 1 | - | - |\n| S3 | | | |',
@@ -44,14 +43,18 @@ const forms: Readonly<Record<string, readonly string[]>> = {
     'S1 = [1, 1, 2], S2 = [1], S3 = []',
     'Figure 7; S1: 1 1 2; S2: 1; S3:',
     '| Member | 1 | 2 | 3 |\n|-|-|-|-|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | -- |\n| S3 | -- | -- |',
-    'Raft logs\nS1 1 1 2  <- the old leader\nS2 1 (slow)\nS3 -',
+    'Raft logs\nS1 1 1 2\nS2 1 (slow)\nS3 -',
     'Scenario 2\nS1 T1 T1 T2\nS2 T1\nS3',
     'Question: 2\nS1 1 1 2\nS2 1 _ _\nS3 none\nWho can win?',
-    '(a) (3 points)\nS1 1 1 2  Leader for term 2\nS2 1\nS3',
+    '(a) (3 points)\nS1 1 1 2\nS2 1\nS3',
     'S1 [1, 1, 2], S2 [1], S3 [].',
     'S1: 1 1 2; S2: 1; and S3: -',
-    'S1: 1 1 2.\nS2: 1.\nS3:\nS1 and S2 might have executed; does Raft preserve it?',
-    'S1: 1 1 2\nS2: 1\nS3: -\nS1 is elected for term 4 by S2; entry 3 (term 2) is only on S1.',
+    'S1: 1 1 2.\nS2: 1.\nS3:\nA client is waiting; does Raft preserve its entry?',
+    'S1: 1 1 2\nS2: 1\nS3: -\nCould S2 become the leader?',
+    'Consider a cluster of three servers:\n\n> S1: 1 1 2\n>\n> S2: 1\n> S3: -',
+    '/*\n * S1: 1 1 2\n * S2: 1\n * S3: -\n */',
+    'Round 2\n\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\nS3',
+    'Q1: 5\nQ2: 3\nS1: 1 1 2\nS2: 1\nS3: -',
     'Q3.\nS1: 1 1 2\nS2: 1\nS3:',
     'Server,Log\nS1,1 1 2\nS2,1\nS3,',
     '\tS1 1 1 2\n\tS2 1\n\tS3',
@@ -66,16 +69,16 @@ const forms: Readonly<Record<string, readonly string[]>> = {
     'Server 1: 1 1 2\nServer 2: 1\nServer 3:',
     'Server 1  1 1 2\nServer 2  1\nServer 3',
   ],
-  'old leader (term 2),Ann,Bo': [
-    'old leader (term 2): 1 1 2\nAnn: 1\nBo: -',
-    'old leader (term 2) 1 1 2\nAnn 1\nBo -',
+  'Ann,Bo,New York': [
+    'Ann: 1 1 2\nBo: 1\nNew York: -',
+    'Exercise 3\nAnn [1 1 2]\nBo [1]\nNew York []',
+    'Round 2\nName,1,2,3\nAnn,1,1,2\nBo,1,,\nNew York,-,,',
+    '| Machine | 1 | 2 | 3 |\n|-|-|-|-|\n| Ann | 1 | 1 | 2 |\n| Bo (slow) | 1 |\n| New York | | | |',
   ],
-  'S1,S2 (slow),new node': [
-    '| | 1 | 2 | 3 |\n|-|-|-|-|\n| S1 | 1 | 1 | 2 |\n| S2 (slow) | 1 |\n| new node | | | |',
-  ],
-  'leader for term 7,follower 1,follower 2': [
-    'log index 1 2 3\nleader for term 7 1 1 2\nfollower 1 1\nfollower 2 -',
-    'leader for term 7: 1 1 2; follower: 1; follower:',
+  'leader,follower 1,follower 2': [
+    'log index 1 2 3\nleader  1 1 2\nfollower 1  1\nfollower 2  -',
+    'leader,1,1,2\nfollower 1,1,,\nfollower 2,,,',
+    'leader: 1 1 2; follower: 1; follower:',
   ],
   'the old leader,S2,S3': ['the old leader 1 1 2\nS2 1\nS3'],
 };
@@ -96,8 +99,8 @@ test('every mix of the separators that the manual names is read, whatever the na
     'T1,T2,T3',
     '1,2,3',
     'S1,Witness,S3',
-    'old leader,new leader,New York',
-    'Ann,Page,Lab',
+    'new leader,old leader,New York',
+    'Ann,Bo,Lab',
   ];
   const layouts = [' ', ',', ', ', '\t'].flatMap((gap) =>
     [': ', ':\t'].flatMap((colon) =>
@@ -127,103 +130,128 @@ test('a first row of 1 2 3 is a log where it cannot be a header', () => {
     'a: 1 2 3\nb: 1\nc: 1\nd: 1',
     'leader: 1 2 3\na: 1\nb: 1\nc: 1',
     '[1 2 3]\n1\n1\n1',
-    'index: [1 2 3]; a: 1; b: 1',
+    'Ann: 1 2 3\nBo: 1 2\nCy: 1',
+    'pos: [1 2 3]\na: 1\nb: 1\nc: 1',
   ])
     assert.deepEqual(readTable(text).logs[0], [1, 2, 3], text);
 });
 
-test('text that is ambiguous, mistyped or too large is refused, with the reason', () => {
-  const cases = [
+function assertRefused(cases: readonly (readonly [text: string, message: RegExp])[]): void {
+  for (const [text, message] of cases)
+    assert.throws(() => readTable(text), { code: 'LETO_BAD_OPTION', message }, text);
+}
+
+test('a line that could be read in two ways is refused, with a way to write it', () => {
+  const free = 'Ann,1,1,2\nBo,1,1,\nCy,1,3,';
+  assertRefused([
+    ['Round 2\nAnn 1 1\nBo 1\nCy 1 1', /^"Round 2" may be a title, .* "Round: \[2\]"$/],
+    ['Round: 1\nAnn: 1 1\nBo: 1\nCy: 1 1', /^"Round: 1" may be a title/],
+    ['Round 2\nS1 1\nS2 1\nS3 1', /^"Round 2" may be a title/],
+    ['Cluster:\nAnn: 1\nBo: 1\nCy: 1', /^"Cluster:" may be a title, .* "Cluster: \[\]"/],
+    ['Ann: 1 1\nBo: 1 2\nCy: 1\nDave', /^"Dave" may be a title/],
+    ['Ann: 1 1\nPage: 1\nCy: 1 1', /^"Page: 1" may be a title/],
+    ['Node,1,2\nS1,1,\nNode,1,2\nS2,1,1', /^"Node 1 2" may be a title/],
+    ['N = 5\nindex 1 2\nS1: 1 1\nS2: 1\nS3: 1', /^"N = 5" may be a title/],
+    [`Machine,1,2,3\n${free}`, /^"Machine 1 2 3" may be a title, a header, .*; delete it, or/],
+    ['1 2 3\n1 1 2\n1 1\n1', /^"1 2 3" may be a title, a header/],
     [
-      '1 2 3\n1 1 2\n1 1\n1',
-      /"1 2 3" may be a header of indexes or a log; begin a header with "index:"/,
+      'Knoten;1;2;3\nS1;1;1;2\nS2;1;;\nS3;1;;\nPunkte;10;;',
+      /^"Knoten 1 2 3" may be a title, a header/,
     ],
-    ['Knoten;1;2;3\nS1;1;1;2\nS2;1;;\nS3;1;;\nPunkte;10;;', /"Knoten 1 2 3" may be a header/],
-    ['Server,1,2,3\nS1,1,1,2\nS2,1,1,\nS3,1,,\nCopies,3,2,1', /"Copies 3 2 1" may be a title/],
-    ['| | 1 |\n|-|-|\n| a | 1 |\n| b | 1 |\n| Total | 2 |', /"Total 2" may be a title/],
-    ['S1: [1]\nS2: [1]\nS3: [1]\nmatchIndex: [1,1,1]', /is not a log/],
-    ['S1: 1 1\nS2: 1\nS3, S4: 1', /"S3, S4: 1" names several nodes/],
-    ['S1: 1 1\nS2: 1\nS3-S5: 1', /names several nodes/],
-    ['a: 1 1\nb, c: 1\nd: 1', /names several nodes/],
-    ['S1: [1,1] [1,2]\nS2: [1,1]\nS3: [1,1]', /has several lists/],
-    ['S1: 1 1 (leader, crashed)\nS2: 1\nS3: 1', /may mark a crash; write \(crashed\)/],
-    ['Server\tLast term\tLast index\nS1\t2\t3\nS2\t1\t2\nS3\t1\t1', /leave out all other columns/],
-    ['A,1,2,,up\nB,1,,,up\nC,1,2,2,up', /"up" is not a term/],
-    ['1 1; 1; 1;', /the last semicolon may or may not begin a row/],
-    ['Cluster:\nAnn: 1\nBo: 1\nCy: 1', /"Cluster:" may be a title or a node; .* "Cluster: \[\]"/],
-    ['Round 2\nS1 1\nS2 1\nS3 1', /"Round 2" may be a title or a node/],
-    ['Ann: 1 1\nBo: 1 2\nCy: 1\nDave', /"Dave" may be a title or a node/],
-    ['pos: 1 2 3\nS1: 1\nS2: 1\nS3: 1', /may be a header of indexes or a log/],
-    ['S1: 1\nS2: 1\nS3: 1\ncommitIndex = 1', /"commitIndex = 1" is not a log/],
-    ['S1:\n1 1\nS2:\n1\nS3:\n1', /keep each log on the line of its name/],
-    ['1;1;2\n1\n1', /semicolons and lines both separate rows/],
-    ['Index S1 S2 S3\n1 1 1 1\n2 1 2 2\n3 3 2 2', /give each node a row/],
-    ['n1,1,,2\nn2,1\nn3,1', /index 2 is blank/],
-    ['S1 1 2\nS2 - 1\nS3 1', /index 1 is blank/],
-    ['1 2; b: 1; c: 1; d: 1', /the row "1 2" has no name/],
-    ['a: 1 1 ...\nb: 1\nc: 1', /"\.\.\." is not a term/],
-    ['a: 1*3 2; b: 1; c: 1', /"1\*3" is not a term/],
-    ['  10 11 12\nS1: 3\nS2: 3 3 4\nS3: 3 3 5', /begins at index 10, .* add the earlier entries/],
-    ['index 0 1\nS1: 1\nS2: 1\nS3: 1', /begins at index 0, .* count from 1/],
-    [
-      '| index | n1 | n2 | n3 |\n|-|-|-|-|\n|1|1|1|1|\n|2|1|2|2|\n|3|1|2|2|',
-      /give each node a row/,
+    ['pos: 1 2 3\nS1: 1\nS2: 1\nS3: 1', /^"pos: 1 2 3" may be a title, a header/],
+    [`${free}\nTotal,3,3,1`, /^"Total 3 3 1" is not just a node's name and log; delete it/],
+    [`${free}\nSumme,3,5,2`, /^"Summe 3 5 2" may be a total/],
+    [`${free}\nAgreeing,3,2,1`, /^"Agreeing 3 2 1" may be .* a total/],
+    ['S1: 1 1\nS2: 1 1\nS3: 1\nMehrheit: 1 1', /^"Mehrheit: 1 1" may be .* a total/],
+    ['| | 1 |\n|-|-|\n| a | 1 |\n| b | 1 |\n| Total | 2 |', /^"Total 2" is not just/],
+    ['S1: 1 1\nS2: 1\nS3: 1\n# S4: 1', /^"S4: 1" does not begin like the first row/],
+    ['index 1 2\nS1: 1 1 6\nS2: 1\nS3: 1', /^"S1: 1 1 6" is longer than the header/],
+    ['follower 1 1\nfollower 2 2\nleader 1 2', /^"follower 1 1" may have a number in its name/],
+    ['Rack 1,1,1\nHost 1,1,2\nBox 1,1,1', /^"Rack 1 1 1" may have a number in its name/],
+    ['1 1; 1; 1;', /^a blank row has no name, .* "S2: -"/],
+    ['Exercise 3\t\n\t\n1\t1\n1\t2', /^a blank row has no name/],
+    ['S1:\n1 1\nS2:\n1\nS3:\n1', /^"1 1" has no name, and may not be a whole log/],
+    ['S1: 1 1\nS2: 1\nS3: 1\n...', /^"..." has no name/],
+    ['1 1\n1\n1\n- en panne', /^"en panne" is not just/],
+    ['1 2; b: 1; c: 1; d: 1', /^"1 2" has no name/],
+    ['1;1;2\n1\n1', /^"1" has no name/],
+    ['1 1\n1\n1\n\n1 2\n1 2\n1', /^"1 2" has no name/],
+    ['1 1 1\n2 1 1\n3 1', /^"1 1 1" has no name/],
+    ['S1 S2 S3\n1 1 1\n1 1 3\n2', /^"S1 S2 S3" is not just/],
+    ['Index S1 S2 S3\n1 1 1 1\n2 1 2 2\n3 3 2 2', /^"Index S1 S2 S3" is not just/],
+    ['Server Term Log\nS1 2 1 1\nS2 2 1\nS3 2 1', /^"Server Term Log" is not just/],
+    ['| Term | 1 | 2 |\n|-|-|-|\n| a | 2 | 1 |\n| b | 2 |\n| c | 1 |', /^"Term 1 2" is not just/],
+  ]);
+});
+
+test('a remark that could change an answer is refused, in a row or beside the table', () => {
+  const rows = [
+    ...['S3 (leader, term 6): 1', 'S3: 1 (killed)', 'S3: 1 (leader, crashed)', 'S3 unplugged: 1'],
+    ...[
+      'S3: 1 <- the leader',
+      'S3*: 1',
+      'Cy -*',
+      'leader for term 7: 1 1',
+      'S3, S4: 1',
+      'S3-S5: 1',
     ],
-    ['| node | term | log |\n|-|-|-|\n|a|1|1|\n|b|1|1|\n|c|1|1|', /leave out all other columns/],
-    ['| a | 1 | | 2 |\n| b | 1 |\n| c | 1 |', /index 2 is blank, but a log has no holes/],
-    ['n1: 1 one\nn2: 1\nn3: 1\nn4: 1', /in the row "n1: 1 one", "one" is not a term/],
-    ['n1: 1\nn2: 1\nn3: 1\nn4: see the last slide', /"see" is not a term/],
-    ['1 1.5; 1; 1', /"1.5" is not a term/],
-    ['0 1; 1; 1', /terms begin at 1/],
-    ['112; 11; 1', /112 is above the highest term, 99; put spaces between the terms/],
-    [`${'1 '.repeat(21)}; 1; 1`, /there are 21 entries, and the limit is 20/],
+    ...['matchIndex: [1 1 1]', 'commitIndex = 1', 'S3: see the last slide', 'S3: 1 1 ...'],
+  ];
+  const texts = [
+    ...['S2 is unplugged.', 'Who wins if S2 goes away?', 'The current term is 6.'],
+    ...['The cluster has five servers.', 'All of them have been committed.', 'One has crashed.'],
+    ...['Homework 2: the logs after term 2', 'The others are empty.', 'The first is the leader.'],
+  ];
+  const advice = 'give each node one row, like "S1: 1 1 2" or "S1: 1 1 2 (crashed)"';
+  for (const line of [...rows, ...texts]) {
+    const quotesIt = ({ message }: Error) =>
+      message.startsWith(`"${line.replace('S3,', 'S3')}"`) && message.endsWith(advice);
+    assert.throws(() => readTable(`S1: 1 1\nS2: 1\n${line}`), quotesIt, line);
+  }
+  assertRefused([['leader: 1 1\nS2: 1 2\nS3: 1 2', /^"leader: 1 1" names a leader that these/]]);
+});
+
+test('text that is mistyped or too large is refused, with the reason', () => {
+  assertRefused([
+    ['S1: [1 1] [1 2]\nS2: [1,1]\nS3: [1,1]', /has "\[1", which is not a term/],
+    ['Server\tLast term\tLast index\nS1\t2\t3\nS2\t1\t2\nS3\t1\t1', /has "Last term", which is/],
+    ['A,1,2,,up\nB,1,,,up\nC,1,2,2,up', /has "up", which is not a term/],
+    ['| index | n1 | n2 | n3 |\n|-|-|-|-|\n|1|1|1|1|\n|2|1|2|2|', /give each node one row/],
+    ['| node | term | log |\n|-|-|-|\n|a|1|1|\n|b|1|1|\n|c|1|1|', /has "term", which is not/],
+    ['n1: 1 one\nn2: 1\nn3: 1\nn4: 1', /^"n1: 1 one" has "one", which is not a term/],
+    ['a: 1*3 2; b: 1; c: 1', /has "1\*3", which is not a term/],
+    ['1 1.5; 1; 1', /has "1.5", which is not a term/],
+    ['0 1; 1; 1', /has "0", which is not a term from 1 to 99/],
+    ['112; 11; 1', /has "112", which is not a term from 1 to 99/],
+    ['n1,1,,2\nn2,1\nn3,1', /is blank at index 2, but a log has no holes/],
+    ['Server 1,1,,2\nServer 2,1\nServer 3,1', /is blank at index 2/],
+    ['S1 1 2\nS2 - 1\nS3 1', /is blank at index 1/],
+    ['| a | 1 | | 2 |\n| b | 1 |\n| c | 1 |', /is blank at index 2/],
+    ['  10 11 12\nS1: 3\nS2: 3 3 4\nS3: 3 3 5', /^"10 11 12" does not begin at index 1/],
+    ['index 0 1\nS1: 1\nS2: 1\nS3: 1', /does not begin at index 1; count from 1/],
+    [`${'1 '.repeat(21)}; 1; 1`, /has 21 entries, and the limit is 20/],
     ['Figure 7', /1 to 7 logs, but this one has 0; give each node one row/],
-    ['Exercise 3\t\n\t\n1\t1\n1\t2', /an empty row may be an empty log or not/],
-    ['Node,1,2\nS1,1,\nNode,1,2\nS2,1,1', /"Node 1 2" may be a title or a node/],
-    ['Server Term Log\nS1 2 1 1\nS2 2 1\nS3 2 1', /leave out all other columns/],
     [`1${'; 1'.repeat(7)}`, /1 to 7 logs, but this one has 8/],
     ['1\n'.repeat(51), /the text has 51 rows/],
     ['a: 1; b: 1; a: 1', /two rows are named a/],
-    ['<b>: 1; b: 1; c: 1', /"<b>" cannot be the name of a node/],
+    [`${'x'.repeat(25)}: 1; b: 1; c: 1`, /cannot be a name; use at most 24/],
     ['1 '.repeat(5001), /more than 10000 characters/],
-  ] as const;
-  for (const [text, message] of cases)
-    assert.throws(() => readTable(text), { code: 'LETO_BAD_OPTION', message }, text);
+  ]);
 });
 
-test('generated tables are read as they were meant or refused, and all text around them is listed', () => {
-  const prng = new Prng(1);
-  for (let count = 0; count < 3000; count += 1) {
-    const { text, table, naming, isPlain, extras } = pastedTable(prng);
-    // Beside Ann and Bo, nothing shows that "Round 2" is not a node.
-    if (naming === 'free' && !isPlain) continue;
-    let read: ReturnType<typeof readTable>;
-    try {
-      read = readTable(text);
-    } catch (error) {
-      assert.ok(!isPlain || naming === 'free' || naming === 'none', `${text}${error}`);
-      assert.match(String(error), /may be|has no name|is not a term/, text);
-      continue;
-    }
-    const { ignored, ...logs } = read;
-    assert.deepEqual(logs, table, text);
-    assert.deepEqual(
-      ignored.filter((line) => !/1.2.3.4$/.test(line)).map((line) => line.replace(/,$/, '')),
-      extras,
-      text,
-    );
-  }
+test('a sample of generated pastes is read as it was meant, or refused', () => {
+  checkPastes(2000);
 });
 
-test('a mark of a crash may follow the name or the log, and any other remark is listed as ignored', () => {
+test('a mark of a crash may follow the name or the log, and a harmless remark is listed as ignored', () => {
   for (const text of [
-    'a: 1 2 (old)\nb (Dead): 1\nc: - (down)',
-    'a: 1 2 (old); b: 1 (crashed); c: (crashed)',
-    'a\t1\t2\t(old)\nb\t1\t\t(down)\nc (down)\t\t\t',
+    'a: 1 2 (slow)\nb (Dead): 1\nc: - (down)',
+    'a: 1 2 (slow); b: 1 (crashed); c: (crashed)',
+    'a\t1\t2\t(slow)\nb\t1\t\t(down)\nc (down)\t\t\t',
   ]) {
     const { ignored, ...table } = readTable(text);
     assert.deepEqual(table, { names: ['a', 'b', 'c'], logs: [[1, 2], [1], []], crashed: [1, 2] });
-    assert.deepEqual(ignored, ['(old)']);
+    assert.deepEqual(ignored, ['(slow)']);
     assert.deepEqual(readTable(tableText(table)), { ...table, ignored: [] });
   }
 });

@@ -86,9 +86,9 @@ test(
     await untilDrawn(page, 'n1:1 n2:1 n3:1');
     await button(page, 'Edit the table').click();
     await page.getByRole('textbox').fill('z: 1 x');
-    await page.getByText('"x" is not a term').waitFor();
-    await page.getByRole('textbox').fill('z z: 1 1\ny: 1 2\nx: -');
-    await untilDrawn(page, 'z z:11 y:12 x:');
+    await page.getByText('has "x", which is not a term').waitFor();
+    await page.getByRole('textbox').fill('zz z: 1 1\ny: 1 2\nx: -');
+    await untilDrawn(page, 'zz z:11 y:12 x:');
     await page.reload();
     await button(page, 'Go on by hand').click();
     await page
@@ -96,7 +96,7 @@ test(
       .getByRole('button', { name: 'Time out' })
       .click();
     await button(page, 'Let time run').click();
-    await untilDrawn(page, 'z z:12 y:12 x:12');
+    await untilDrawn(page, 'zz z:12 y:12 x:12');
     await checkAccessible(page);
     assert.ok(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'));
     await page.goto(page.url().replace('&v=2', ''));

@@ -29,7 +29,7 @@ test('a table that cannot occur is an answer, and one that cannot be read is an 
   const program = programInProcess(t);
   assert.ok((await program.lines('exercise', '2 1; 1; 1')).includes('1. Can it occur? No.'));
   assert.deepEqual((await program.json('exercise', '-; 1; 1')).canWin, ['n2', 'n3']);
-  await program.fails(2, /"x" is not a term/, 'exercise', '1 x; 1; 1');
+  await program.fails(2, /has "x", which is not a term/, 'exercise', '1 x; 1; 1');
   assert.equal((await program.json('exercise', 'n1: 2 1')).possible, false);
   await program.fails(2, /put the whole table in quotes/, 'exercise', 'n1:', '1', '1');
   await program.fails(
@@ -37,6 +37,25 @@ test('a table that cannot occur is an answer, and one that cannot be read is an 
     /the table homework\.md can't be read .*no such file/,
     'exercise',
     'homework.md',
+  );
+});
+
+test('an answer that was not computed is null in the JSON', async (t) => {
+  const program = programInProcess(t);
+  const nullsOf = async (text: string) => {
+    const answer = await program.json('exercise', text);
+    return Object.keys(answer)
+      .filter((field) => answer[field] === null)
+      .sort()
+      .join(' ');
+  };
+  assert.equal(await nullsOf('-; -; -'), 'reason');
+  assert.equal(await nullsOf('1 1 1; 2 3 3; 1 1 4'), 'history');
+  assert.equal(await nullsOf('1; 1; 2 2; 2 2; 6 6; 6 7 7'), 'history possible reason');
+  assert.equal(await nullsOf('2 1; 1; 1'), 'committableThrough history losses safeThrough');
+  assert.equal(
+    await nullsOf('1 1; 1'),
+    'canWin candidates committableThrough history losses reason safeThrough',
   );
 });
 

@@ -1,180 +1,164 @@
 /**
- * Tells the logs in a pasted table from its title, its header and its caption. Taking one for the other would change
- * the majority, so a row that could be either is refused.
+ * Tells the logs in a pasted table from the text around them. Taking one for the other would change the majority. So a
+ * line is text only if it cannot be a row, and a row is a node only if something shows it. Any other line is refused.
  */
 
-import { badOption } from '../../../core/base/index.ts';
-import { type PastedRow, quoted } from './pasted-rows.ts';
+import { clusterNodesMin } from './logs.ts';
+import { isTerm, type PastedRow, refusal } from './pasted-rows.ts';
+import { isName, isRemark, roleName, rowAdvice } from './remarks.ts';
 
 type Rows = readonly PastedRow[];
 
-const titleStart =
-  /^(?:#+ *\p{L}|\/\/|q\d+\W*$|(?:fig(?:ure)?|table|exercise|question|problem|task|example|homework|quiz|exam|week|lab|scenario|case|part|logs|page|slide)\b)|\?$|\d (?:points?|marks?|pts)\b/iu;
-const headerName =
-  /^(?:#|i|(?:log ?)?(?:index|indexes|indices|idx|entry|entries)|(?:position|slot|log)s?|.*[/\\] ?index|(?:node|server|replica|peer|name)s?(?: id)?)$/i;
-/** Below its header, every row of a Markdown table is a node, unless it begins like this. */
-const summaryName =
-  /^(?:total|sum|count|copies|majority|points?|notes?|(?:fig(?:ure)?|table|page) \d+$)\b/i;
-const indexCell = /^(?:index|idx|entry|slot|i|#)? ?(\d+)$/i;
-/** Rows that look like the log of one running node, but are not, each with what to do about it. */
-const misleading = [
-  [
-    /^(?:(?:current ?)?term|(?:commit|next|match|log) ?index|index(?!: \[)|committed|last ?applied|voted ?for)(?: *[:=]| +[[\d])/i,
-    'is not a log, and the answers depend only on the logs; delete it',
-  ],
-  [
-    /^(?:(\p{L}+) ?\d+(?: ?[,&/–-] ?| and )\1 ?\d|\p{L}, ?\p{L}\b[^;]*:)/u,
-    'names several nodes; give each its own row',
-  ],
-  [/\d+, ?\d+\] *\[/, 'has several lists; write only the term of each entry'],
-  [
-    /(?:, |<- ?|← ?|\()(?:failed|offline)\b|(?:, |<- ?|← ?)(?:crashed|dead|down)\b/i,
-    'may mark a crash; write (crashed) after the log',
-  ],
-] as const;
-/** The heading of a table that has a column for each node, or one for the current term. */
-const otherColumns =
-  /^(?:\S+[\s,]+)?(?:(?:\p{L}+\d|[A-Za-z])(?:[\s,]+|$)){3,}$|^(?:node|server)[\s,]+(?:current ?)?term\b|^index(?:[\s,]+\p{L}\S*){3}/iu;
-const roleName = /(?:leader|follower|candidate|\bterm \d+)\)?$/i;
-/** A line with this many words and no log is text. */
-const sentenceWordsMin = 4;
-
-export function isNumber(cell: string): boolean {
-  return /^\d+$/.test(cell);
+interface Layout {
+  readonly header: PastedRow | undefined;
+  /** The rows below the header that are not text. */
+  readonly rows: Rows;
+  /** Those with names such as S1 and S2, or a and b. */
+  readonly series: Rows;
 }
 
-/**
- * Returns the rows that are logs. With `isUnderlined`, the first row with cells is the header of a Markdown table.
- * @throws {LetoError} LETO_BAD_OPTION
- */
-export function logRows(pasted: Rows, isUnderlined: boolean): Rows {
-  const heading = pasted.find(
-    ({ text, cells }) => !cells.some(isNumber) && otherColumns.test(text),
-  );
-  if (heading) throw otherColumnsError(heading);
-  // In a grid without names, a blank row is an empty log.
-  const isNode = (row: PastedRow) =>
-    isUnderlined && row.style === 'columns' && !summaryName.test(row.name ?? '');
-  const isKept = (row: PastedRow) => isNode(row) || !isText(row, pasted);
-  const last = pasted.findLast((row) => row.text !== '' && isKept(row));
-  const hasBlankLogs = last?.style === 'columns' && !last.name;
-  const others = pasted.filter((row) =>
-    row.text || !row.isWholeLine ? isKept(row) : hasBlankLogs,
-  );
-  const header = headerOf(others, isUnderlined);
-  const rows = others.slice(header ? others.indexOf(header) + 1 : 0);
-  for (const row of rows) {
-    const beside = [-1, 1].flatMap((step) => pasted[pasted.indexOf(row) + step] ?? []);
-    if (!row.text && row.isWholeLine && beside.some((line) => !others.includes(line)))
-      throw badOption('an empty row may be an empty log or not; delete it, or write - in it');
-    const [, advice] = misleading.find(([form]) => form.test(row.text)) ?? [];
-    if (advice) throw badOption(`${quoted(row)} ${advice}`);
-    const isHeaderAgain =
-      row.name === header?.name && row.text === header.text && row.name !== null;
-    if (isHeaderAgain || (!isNode(row) && mayBeText(row, rows, row === others[0])))
-      throw badOption(
-        `${quoted(row)} may be a title or a node; delete it, or write its log in brackets, as in "${row.name}: [${row.cells.join(' ')}]"`,
-      );
-  }
-  return rows;
+const titleWord =
+  /^(?:q\d+|fig(?:ure)?|table|exercise|question|problem|task|example|homework|quiz|exam|week|lab|scenario|case|part|page|slide|notes?|hint|raft|logs)\b|\d (?:points?|marks?|pts)\b/i;
+export const headerName =
+  /^(?:i|(?:log ?)?(?:index|indexes|indices|idx|entry|entries)|(?:position|slot|log)s?|.*[/\\] ?index|(?:node|server|replica|peer|name)s?(?: id)?)$/i;
+/** The heading of a column that holds whole logs. */
+const logHeading = /^(?:log|entries|log entries|terms)(?: \(.*\))?$/i;
+
+export function layoutOf(pasted: Rows): Layout {
+  const series = seriesOf(pasted);
+  const kept = pasted.filter((row) => isSurelyNode(row, series) || !isText(row, pasted, series));
+  const header = headerOf(kept, series);
+  // Above the header, a line such as `N = 5` may be more than a title.
+  const isTitle = ({ line, text }: PastedRow) =>
+    header && line < header.line && !/[:=] *\d+$/.test(text);
+  const below = kept.filter((row) => row !== header && !isTitle(row));
+  // Without names, a blank row may be an empty log.
+  const hasNames = below.some(({ name }) => name);
+  return { header, series, rows: below.filter(({ text }) => text || !hasNames) };
 }
 
-/** Whether the row ends with a list in brackets or the mark of an empty log, or is marked as crashed. */
-function isMarkedAsLog({ text, isCrashed }: PastedRow): boolean {
-  return isCrashed || /(?:\]|[\s:,][-–—∅]|\bempty\)?)$/i.test(text);
+/** Says why the row may be something other than the log of one node, and how to write it. */
+export function doubtAbout(row: PastedRow, layout: Layout): string | null {
+  const [{ name, cells }, { rows, header, series }] = [row, layout];
+  if (name && isRemark(name))
+    return `is not just a node's name and log; delete it, or ${rowAdvice}`;
+  if (row.prefix !== rows[0]?.prefix)
+    return 'does not begin like the first row; begin all rows with the same mark, or with none';
+  if (header && cells.length > header.cells.length)
+    return 'is longer than the header; give each column an index, or delete the header';
+  if (!name && !isInPlace(row, rows))
+    return 'has no name, and may not be a whole log; name each row, as in "S1: 1 1 2" or "S2: -"';
+  if (!series.includes(row) && isTotal(row, rows))
+    return 'may be a total; delete it, or move it up';
+  if (isSurelyNode(row, series) || !(mayBeText(row, layout) || isDoubtfulEnd(row, layout)))
+    return null;
+  const inBrackets = `${name && `${name}: `}[${cells.join(' ')}]`;
+  return `may be a title, a header, a total or a log; delete it, or write it as "${inBrackets}"`;
 }
 
-/** Whether two rows have different names of one pattern, as n1 and n2 have, or a and b. */
-function areAlike(a: PastedRow, b: PastedRow): boolean {
-  const patternOf = ({ name }: PastedRow) =>
-    name?.replace(/\d+|(?<!\S)\p{L}$/gu, (end) => (isNumber(end) ? '#' : '@'));
-  return a.name !== b.name && patternOf(a) === patternOf(b);
+/** Most of the names must differ only in a number, or in letters that follow each other. */
+function seriesOf(pasted: Rows): Rows {
+  const named = pasted.filter(({ name }) => isName(name) && !titleWord.test(name));
+  const stemOf = ({ label }: PastedRow) => label.replace(/\d+|(?<!\p{L})\p{L}(?=\W*$)/gu, '#');
+  const groups = named.map((row) => named.filter((other) => stemOf(other) === stemOf(row)));
+  const others = named.filter(({ name }) => !headerName.test(name));
+  const series = groups.find(({ length }) => length > 1 && 2 * length > others.length) ?? [];
+  const letters = series.map(({ name }) => name.match(/\D?$/)).join('');
+  return 'abcdefghijklmnopqrstuvwxyz'.includes(letters.toLowerCase()) ? series : [];
 }
 
-function hasNodeName(row: PastedRow, rows: Rows): boolean {
-  const mayBeRole =
-    isNumber(row.cells[0] ?? '') || (row.style === 'columns' && wordCount(row.text) < 3);
-  return rows.some((other) => areAlike(row, other)) || (mayBeRole && roleName.test(row.name ?? ''));
+/** A role such as "leader" needs several terms, because `Leader: 2` may name a node. */
+function isSurelyNode(row: PastedRow, series: Rows): boolean {
+  const isRole = roleName.test(row.name) && (hasSeveralTerms(row) || /follower/i.test(row.name));
+  return row.isMarked || isRole || series.includes(row);
 }
 
 function hasSeveralTerms({ cells }: PastedRow): boolean {
-  return cells.length > 1 && cells.slice(0, 2).every(isNumber);
+  return cells.some((cell, at) => isTerm(cell) && isTerm(cells[at + 1]));
 }
 
-function wordCount(text: string | null): number {
-  return text?.match(/\p{L}{2,}/gu)?.length ?? 0;
+function isText(row: PastedRow, pasted: Rows, series: Rows): boolean {
+  const { text, name, cells, style } = row;
+  if (hasSeveralTerms(row)) return false;
+  if (row.isInMarkdown || style === 'columns') return logHeading.test(cells.join(' '));
+  // Only a series rules out that `Page: 1` is a node, or that "New York" is one with an empty log.
+  if (titleWord.test(text) || headerName.test(text))
+    return series.length > 0 || style !== 'colon' || !isTerm(cells.join(' '));
+  if (!/\p{L}/u.test(name) || mayBeInTable(row, pasted)) return false;
+  if (isName(name.replace(/ ?[(*<].*/, '')))
+    return series.length > 0 && /^[\p{L} ]+ \p{L}+$/u.test(text);
+  const endsLikeRow = cells.every(isTerm) && (cells.length > 0 || style === 'colon');
+  return !endsLikeRow || name.split(' ').length > 3;
 }
 
-/** Text begins with a word such as "Figure", is a sentence, or has no terms and more words than the names have. */
-function isText(row: PastedRow, rows: Rows): boolean {
-  const { text, cells, style, isWholeLine } = row;
-  const logs = rows.filter(hasSeveralTerms);
-  if (isMarkedAsLog(row) || (logs.includes(row) && !/\p{L}[.?]$/u.test(text))) return false;
-  // Among `Ann: 1` and `Bo: 1`, `Page: 1` is one more node.
-  const hasFreeNames = rows.every((other) => other.style === 'colon' && !hasNodeName(other, rows));
-  if (titleStart.test(text) && !(hasFreeNames && isNumber(cells[0] ?? '')))
-    return !logs.some((log) => areAlike(row, log));
-  const isRow =
-    style === 'columns' ? cells.length > 0 : style === 'colon' && isNumber(cells.join(' '));
-  if (isRow || hasNodeName(row, rows) || !isWholeLine) return false;
-  const hasShortNames = logs.every((log) => wordCount(log.name) < 2 || hasNodeName(log, rows));
-  return wordCount(text) >= (cells.length === 0 && hasShortNames ? 2 : sentenceWordsMin);
+/** `S1 S2 S3` or `Server Age Log` may head the columns, and `- unplugged` may be an empty log without a name. */
+function mayBeInTable({ text, prefix }: PastedRow, pasted: Rows): boolean {
+  const unnamed = pasted.filter(({ name, cells }) => !name && cells.length > 0);
+  if (unnamed.some((row) => prefix === `${row.prefix}-`)) return true;
+  const words = /[.?!:]$/.test(text) ? [] : text.split(/,? +/);
+  const fits = unnamed.some(({ cells }) => cells.length === words.length);
+  return words.length > 2 && (fits || headerName.test(words[0] ?? ''));
 }
 
-/** Whether a row is written unlike most others, or has an odd name and too few terms to be surely a log. */
-function mayBeText(row: PastedRow, rows: Rows, isFirst: boolean): boolean {
-  const { name, cells, style, isWholeLine } = row;
-  if (!name || !isWholeLine || isMarkedAsLog(row) || hasNodeName(row, rows)) return false;
-  const others = rows.filter((other) => other !== row);
-  const most = (test: (other: PastedRow) => boolean) =>
-    2 * others.filter(test).length > others.length;
-  if (most((other) => other.style !== style || !other.name))
-    return style !== 'colon' || cells.length < 2;
-  const mayBeTotal = style === 'columns' && (row === rows.at(-1) || cells.length === 1);
-  if (cells.length > (style === 'spaces' ? 1 : 0) && !mayBeTotal) return false;
-  const isAtEdge = isFirst || (row === rows.at(-1) && style !== 'columns');
-  const isOdd = most(
-    (other) => hasNodeName(other, others) || (name.includes(' ') && !other.name?.includes(' ')),
-  );
-  return isOdd || (cells.length === 0 && isAtEdge);
+function isCounting({ cells }: PastedRow): boolean {
+  const indexes = cells.map((cell) => Number(cell.replace(/^(?:index|entry|slot|#) ?/i, '')));
+  return indexes.length > 0 && indexes.every((index, at) => index - at === indexes[0]);
 }
 
-/** The header can only be the first row with cells. Whatever stands above it is a title. */
-function headerOf(rows: Rows, isUnderlined: boolean): PastedRow | undefined {
-  const isLog = (row: PastedRow) => isMarkedAsLog(row) || hasNodeName(row, rows);
-  const [first, ...below] = rows.slice(rows.findIndex((row) => row.cells[0] || isLog(row)));
-  if (!first?.cells[0] || isLog(first)) return undefined;
-  const isGrid = first.style === 'columns';
-  if (!isGrid || /\d/.test(first.cells.join('')))
-    return isHeaderOfIndexes(first, below, isUnderlined && isGrid) ? first : undefined;
-  // The logs may share one column with a heading such as "Log", or have that heading above their indexes.
-  if (first.cells.length > 1) throw otherColumnsError(first);
-  return (!below[0]?.name && headerOf(below, false)) || first;
+/** The header can only be the first row with several cells. Whatever stands above it is a title. */
+function headerOf(rows: Rows, series: Rows): PastedRow | undefined {
+  const row = rows.find((one) => one.cells[1] || one.isInMarkdown || isSurelyNode(one, series));
+  if (!row || !isCounting(row) || isSurelyNode(row, series) || /\bterm/i.test(row.label))
+    return undefined;
+  const next = rows.find(({ line, text }) => text && line > row.line);
+  if (!row.isInMarkdown && !(row.name ? headerName.test(row.name) : next?.name)) return undefined;
+  if (/(?<!\d)1$/.test(row.cells[0] ?? '')) return row;
+  throw refusal(row.text, 'does not begin at index 1; count from 1, and give the whole logs');
 }
 
-function isHeaderOfIndexes(row: PastedRow, below: Rows, isUnderlined: boolean): boolean {
-  const { name, cells, isWholeLine } = row;
-  const indexes = cells.map((cell) => Number(indexCell.exec(cell)?.[1]));
-  const [start = 1] = indexes;
-  if (indexes.some((index, at) => index !== start + at)) return false;
-  const spansAll = isWholeLine && below.every((other) => other.cells.length <= cells.length);
-  const isAboveNames = !name && spansAll && below.length > 0 && below.every((other) => other.name);
-  if (isUnderlined || isAboveNames || (isWholeLine ? headerName : /index/i).test(name ?? '')) {
-    if (start === 1) return true;
-    const advice = start === 0 ? 'count from 1' : 'add the earlier entries, or delete the header';
-    throw badOption(`the header begins at index ${start}, but a log begins at index 1; ${advice}`);
-  }
-  // With fewer than three other rows, this one is needed for a cluster.
-  const isOdd =
-    row.style === 'columns' || below.every((one) => !one.name || hasNodeName(one, below));
-  if (start !== 1 || cells.length < 2 || !spansAll || !isOdd || below.length < 3) return false;
-  throw badOption(
-    `${quoted(row)} may be a header of indexes or a log; begin a header with "index:", or write a log in brackets`,
-  );
+/** Rows without names must be all on one line, or on adjacent lines that begin in one column and are not numbered. */
+function isInPlace(row: PastedRow, rows: Rows): boolean {
+  const [first = row] = rows;
+  if (row.text === '' || rows.some(({ name }) => name)) return false;
+  if (rows.every(({ line }) => line === row.line)) return true;
+  const isNumbered = rows.every(({ cells }, at) => cells[0] === `${at + 1}`) && !row.isMarked;
+  return row.line === first.line + rows.indexOf(row) && row.column === first.column && !isNumbered;
 }
 
-function otherColumnsError(header: PastedRow): Error {
-  return badOption(
-    `${quoted(header)} is not a header of indexes; give each node a row and each index a column, and leave out all other columns`,
-  );
+/** Whether the last row, below a whole cluster, counts or adds up the columns. */
+function isTotal(row: PastedRow, rows: Rows): boolean {
+  const isTotalOf = (cell: string, at: number) => {
+    const terms = rows.slice(0, -1).flatMap(({ cells }) => Number(cells[at]) || []);
+    return [terms.length, terms.reduce((sum, term) => sum + term, 0)].includes(Number(cell));
+  };
+  const isBelowCluster = row === rows.at(-1) && rows.length > clusterNodesMin;
+  return isBelowCluster && row.cells.length > 0 && row.cells.every(isTotalOf);
+}
+
+/** Rows that are typed on one line are all nodes. So are three that are typed alike, because a cluster needs three. */
+function isTypedCluster({ rows, series }: Layout): boolean {
+  const isTyped = rows.every(({ name, style }) => style === (name ? 'colon' : 'spaces'));
+  const isSmallest = rows.length === clusterNodesMin && series.length === 0;
+  return rows.every(({ line }) => line === rows[0]?.line) || (isTyped && isSmallest);
+}
+
+/** A title or a footer has at most one number, and may stand between two rows at the end of a page. */
+function mayBeText(row: PastedRow, { rows, header }: Layout): boolean {
+  const { text, name, cells, style } = row;
+  if (!name) return false;
+  if (name === header?.name || row.line < (header?.line ?? 0) || headerName.test(name)) return true;
+  if (cells.length < 2 && titleWord.test(text)) return true;
+  if (cells.length === 0) return !row.isInMarkdown;
+  const isOdd = rows.some((one) => one.style !== style && one.cells[0] && !one.isMarked);
+  return isOdd || (cells.length === 1 && style === 'spaces');
+}
+
+/** A header stands first, and counts all columns. Titles and summaries stand first or last, and few begin with 1 and go on. */
+function isDoubtfulEnd(row: PastedRow, layout: Layout): boolean {
+  const [{ name, cells }, { rows, header, series }] = [row, layout];
+  if (cells.length === 0 || isTypedCluster(layout)) return false;
+  const isLikeLog = !name || (cells[0] === '1' && (cells.length > 1 || row.isInMarkdown));
+  if (row === rows.at(-1)) return !isLikeLog || series.length > 0;
+  const spansAll = cells.length > 1 && rows.every((one) => one.cells.length <= cells.length);
+  return row === rows[0] && !header && (!isLikeLog || (spansAll && isCounting(row)));
 }

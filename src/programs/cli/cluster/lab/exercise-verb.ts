@@ -120,18 +120,19 @@ function fitted(text: string, indent: string): string {
   return isTTY && columns > 0 ? wrapIndented(text, indent, columns).join('\n') : indent + text;
 }
 
-function jsonOf({ possible, reasons, history, start, candidates, safety }: TableSolution) {
+/** An answer that was not computed is null, so that a script cannot take it for "none". */
+function jsonOf({ possible, reasons, history, run, start, candidates, safety }: TableSolution) {
   const { names, logs, crashed } = start;
   return {
     possible,
-    canWin: (candidates ?? []).filter(({ run }) => run).map(({ name }) => name),
-    safeThrough: safety?.safe.length ?? 0,
-    committableThrough: safety?.committableThrough ?? logs.map(() => 0),
+    canWin: candidates?.filter(({ run }) => run).map(({ name }) => name) ?? null,
+    safeThrough: safety?.safe.length ?? null,
+    committableThrough: safety?.committableThrough ?? null,
     table: names.map((name, node) => ({ name, log: logs[node] })),
     crashed: crashed.map((node) => names[node]),
     reason: reasons.join(' ') || null,
-    history,
-    candidates: (candidates ?? []).map(({ run, ...candidate }) => candidate),
-    losses: (safety?.losses ?? []).map(({ run, ...loss }) => loss),
+    history: run && history,
+    candidates: candidates?.map(({ run, ...candidate }) => candidate) ?? null,
+    losses: safety?.losses.map(({ run, ...loss }) => loss) ?? null,
   };
 }
