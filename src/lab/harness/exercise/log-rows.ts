@@ -18,7 +18,7 @@ interface Layout {
 }
 
 const titleWord =
-  /^(?:q\d+|fig(?:ure)?|table|exercise|question|problem|task|example|homework|quiz|exam|week|lab|scenario|case|part|page|slide|notes?|hint|raft|logs)\b|\d (?:points?|marks?|pts)\b/i;
+  /^(?:q\d+|fig(?:ure)?|table|exercise|question|problem|task|example|homework|quiz|exam|week|lab|scenario|case|part|page|slide|notes?|hint|raft|logs)(?![\w-])|\d (?:points?|marks?|pts)\b/i;
 export const headerName =
   /^(?:i|(?:log ?)?(?:index|indexes|indices|idx|entry|entries)|(?:position|slot|log)s?|.*[/\\] ?index|(?:node|server|replica|peer|name)s?(?: id)?)$/i;
 /** The heading of a column that holds whole logs. */
@@ -28,10 +28,7 @@ export function layoutOf(pasted: Rows): Layout {
   const series = seriesOf(pasted);
   const kept = pasted.filter((row) => isSurelyNode(row, series) || !isText(row, pasted, series));
   const header = headerOf(kept, series);
-  // Above the header, a line such as `N = 5` may be more than a title.
-  const isTitle = ({ line, text }: PastedRow) =>
-    header && line < header.line && !/[:=] *\d+$/.test(text);
-  const below = kept.filter((row) => row !== header && !isTitle(row));
+  const below = kept.slice(header ? kept.indexOf(header) + 1 : 0);
   // Without names, a blank row may be an empty log.
   const hasNames = below.some(({ name }) => name);
   return { header, series, rows: below.filter(({ text }) => text || !hasNames) };
@@ -81,23 +78,23 @@ function isText(row: PastedRow, pasted: Rows, series: Rows): boolean {
   const { text, name, cells, style } = row;
   if (hasSeveralTerms(row)) return false;
   if (row.isInMarkdown || style === 'columns') return logHeading.test(cells.join(' '));
-  // Only a series rules out that `Page: 1` is a node, or that "New York" is one with an empty log.
-  if (titleWord.test(text) || headerName.test(text))
-    return series.length > 0 || style !== 'colon' || !isTerm(cells.join(' '));
-  if (!/\p{L}/u.test(name) || mayBeInTable(row, pasted)) return false;
-  if (isName(name.replace(/ ?[(*<].*/, '')))
-    return series.length > 0 && /^[\p{L} ]+ \p{L}+$/u.test(text);
+  if (titleWord.test(text) || headerName.test(text)) return true;
+  if (!/\p{L}/u.test(name) || mayBeInTable(row, pasted, series)) return false;
+  if (isName(name.replace(/ ?[(*<].*/, ''))) return /^[\p{L} ]+ \p{L}+$/u.test(text);
   const endsLikeRow = cells.every(isTerm) && (cells.length > 0 || style === 'colon');
   return !endsLikeRow || name.split(' ').length > 3;
 }
 
-/** `S1 S2 S3` or `Server Age Log` may head the columns, and `- unplugged` may be an empty log without a name. */
-function mayBeInTable({ text, prefix }: PastedRow, pasted: Rows): boolean {
-  const unnamed = pasted.filter(({ name, cells }) => !name && cells.length > 0);
-  if (unnamed.some((row) => prefix === `${row.prefix}-`)) return true;
-  const words = /[.?!:]$/.test(text) ? [] : text.split(/,? +/);
-  const fits = unnamed.some(({ cells }) => cells.length === words.length);
-  return words.length > 2 && (fits || headerName.test(words[0] ?? ''));
+/** Words without a full stop may be an empty log with a remark, as in `Ann away` or `- away`, or head the columns. */
+function mayBeInTable({ text, prefix }: PastedRow, pasted: Rows, series: Rows): boolean {
+  if (/[.?!:]$/.test(text)) return false;
+  const words = text.split(/,? +/);
+  if (text.startsWith('(') || (words.length > 2 && headerName.test(words[0] ?? ''))) return true;
+  const free = pasted.filter((row) => !series.includes(row) && isTerm(row.cells[0]));
+  return free.some(({ name, style, cells, prefix: start }) => {
+    if (name) return style !== 'colon' && !headerName.test(name) && !titleWord.test(name);
+    return prefix.startsWith(`${start}-`) || (cells.length > 2 && cells.length === words.length);
+  });
 }
 
 function isCounting({ cells }: PastedRow): boolean {
@@ -136,17 +133,17 @@ function isTotal(row: PastedRow, rows: Rows): boolean {
 }
 
 /** Rows that are typed on one line are all nodes. So are three that are typed alike, because a cluster needs three. */
-function isTypedCluster({ rows, series }: Layout): boolean {
+function isTypedCluster({ header, rows, series }: Layout): boolean {
   const isTyped = rows.every(({ name, style }) => style === (name ? 'colon' : 'spaces'));
   const isSmallest = rows.length === clusterNodesMin && series.length === 0;
-  return rows.every(({ line }) => line === rows[0]?.line) || (isTyped && isSmallest);
+  return rows.every(({ line }) => line === (header ?? rows[0])?.line) || (isTyped && isSmallest);
 }
 
 /** A title or a footer has at most one number, and may stand between two rows at the end of a page. */
 function mayBeText(row: PastedRow, { rows, header }: Layout): boolean {
   const { text, name, cells, style } = row;
   if (!name) return false;
-  if (name === header?.name || row.line < (header?.line ?? 0) || headerName.test(name)) return true;
+  if (name === header?.name || headerName.test(name)) return true;
   if (cells.length < 2 && titleWord.test(text)) return true;
   if (cells.length === 0) return !row.isInMarkdown;
   const isOdd = rows.some((one) => one.style !== style && one.cells[0] && !one.isMarked);

@@ -27,11 +27,11 @@ export interface PastedRow {
 
 /** Any symbols that cannot begin a row. A dash or a semicolon can, so it counts only before other text. */
 const prefixMarks =
-  /^(?: *(?:[^\p{L}\p{N}\s[\]("|,;.…⋮∅_–—*-]|\*+(?![^\s/])|;+(?= [^\d[-])|--(?= \s*\S)|-(?= +[^\s;]))\t?)* */u;
+  /^(?:\s*(?:[^\p{L}\p{N}\s[\]("|,;.…⋮∅_–—*-]|\*+(?![^\s/])|;+(?= [^\d[-])|--(?= \s*\S)|-(?= +[^\s;])))* */u;
 /** Is empty, draws a border, or opens or closes a list of lists. */
 const border = /^(?:(?=.*(?:---|==|[─━═]))[^\p{L}\p{N}]+|[[\]]? *)$/u;
 const markup = /(?:```|~~~).*|(\*\*|`)(.+?)\1/g;
-const underline = /^(?=.*-)(?=.*\|)[ |:-]+$/;
+const underline = /^(?=.*-)(?=.*\|)[\s|:-]+$/;
 /** A semicolon outside a sentence, a comma between two lists, or a comma before the next name. */
 const rowSeparator =
   /;(?! \p{L}+ \p{L}[^:;]*[.?]|\s*$)|(?<=;.*);|(?<=\]),(?=[^,;[\]]*\[)|(?<=[:=][^:=]*[\d\])-]),(?= *\p{L}[^,;:=]*[:=])/u;
@@ -77,8 +77,8 @@ export function pastedRows(pasted: string, rowsMax: number): PastedRow[] {
 }
 
 function rowOf(part: string): Omit<PastedRow, 'line' | 'prefix' | 'isInMarkdown'> {
-  const [delimiter = '\t'] = delimiters.flatMap((form) => form.exec(part) ?? []);
-  const { data, errors } = Papa.parse<string[]>(part, { delimiter });
+  const [delimiter = '\t'] = delimiters.flatMap((form) => form.exec(part.trim()) ?? []);
+  const { data, errors } = Papa.parse<string[]>(part.trim(), { delimiter });
   // Quotes that do not enclose a cell are mere text.
   const fields = (errors.length > 0 ? [part] : (data[0] ?? [])).map((field) => field.trim());
   const text = fields.join('\t').trim();
@@ -97,7 +97,7 @@ function rowOf(part: string): Omit<PastedRow, 'line' | 'prefix' | 'isInMarkdown'
     label: style === 'colon' ? `${label}:` : label,
     style,
     cells: cells.slice(0, cells.findLastIndex(Boolean) + 1),
-    column: fields.findIndex(Boolean) + (style === 'columns' ? 1 : 0),
+    column: part.replace(/[^\s"|,;].*|[ "]/g, '').length + (style === 'columns' ? 1 : 0),
     isMarked: crashMark.test(text) || oneList.test(log) || emptyLog.test(log.replace(/\s/g, '')),
     isCrashed: crashMark.test(text),
   };

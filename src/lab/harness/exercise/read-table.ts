@@ -36,8 +36,8 @@ export function readTable(text: string): ReadTable {
   const pasted = pastedRows(text, pastedRowsMax);
   const layout = layoutOf(pasted);
   const { header, rows } = layout;
-  for (const row of rows) {
-    // A mistyped term is the better reason, so it comes first.
+  // The likeliest cause comes first: a stray line rather than the unnamed rows beside it, and a mistyped term.
+  for (const row of rows.toSorted((a, b) => Number(!a.name) - Number(!b.name))) {
     termsOf(row);
     const doubt = doubtAbout(row, layout);
     if (doubt) throw refusal(row.text, doubt);

@@ -49,7 +49,8 @@ export function checkText(text: string, { names }: LogTable): void {
     /(\w+)[ -](?:raft )?(?:node|server|replica|peer|machine)s?\b/i.exec(text) ?? [];
   const nodes = Number(size) || numberWords.indexOf(size.toLowerCase()) + 1;
   const hasOtherSize = nodes > 1 && nodes !== names.length;
-  if (namesNode || givesState || hasOtherSize || nodeState.test(wordsOf(text)))
+  const isLikeRow = /[:=] *\d+$/.test(text);
+  if (namesNode || givesState || hasOtherSize || isLikeRow || nodeState.test(wordsOf(text)))
     throw refusal(text, `may change the answers; delete it, and ${rowAdvice}`);
 }
 
