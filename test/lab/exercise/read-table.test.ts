@@ -162,7 +162,7 @@ test('a line that could be read in two ways is refused, with a way to write it',
       /^"Knoten 1 2 3" may be a title, a header/,
     ],
     ['pos: 1 2 3\nS1: 1\nS2: 1\nS3: 1', /^"pos: 1 2 3" may be a title, a header/],
-    [`${free}\nTotal,3,3,1`, /^"Total 3 3 1" is not just a node's name and log; delete it/],
+    [`${free}\nTotal,3,3,1`, /^"Total 3 3 1" is not just a node's name and log; keep only/],
     [`${free}\nSumme,3,5,2`, /^"Summe 3 5 2" may be a total/],
     [`${free}\nAgreeing,3,2,1`, /^"Agreeing 3 2 1" may be .* a total/],
     ['S1: 1 1\nS2: 1 1\nS3: 1\nMehrheit: 1 1', /^"Mehrheit: 1 1" may be .* a total/],
@@ -206,7 +206,7 @@ test('a remark that could change an answer is refused, in a row or beside the ta
     ...['The cluster has five servers.', 'All of them have been committed.', 'One has crashed.'],
     ...['Homework 2: the logs after term 2', 'The others are empty.', 'The first is the leader.'],
   ];
-  const advice = 'give each node one row, like "S1: 1 1 2" or "S1: 1 1 2 (crashed)"';
+  const advice = 'keep only a row per node, like "S1: 1 1 2" or "S1: 1 1 2 (crashed)"';
   for (const line of [...rows, ...texts]) {
     const quotesIt = ({ message }: Error) =>
       message.startsWith(`"${line.replace('S3,', 'S3')}"`) && message.endsWith(advice);
@@ -220,7 +220,7 @@ test('text that is mistyped or too large is refused, with the reason', () => {
     ['S1: [1 1] [1 2]\nS2: [1,1]\nS3: [1,1]', /has "\[1", which is not a term/],
     ['Server\tLast term\tLast index\nS1\t2\t3\nS2\t1\t2\nS3\t1\t1', /has "Last term", which is/],
     ['A,1,2,,up\nB,1,,,up\nC,1,2,2,up', /has "up", which is not a term/],
-    ['| index | n1 | n2 | n3 |\n|-|-|-|-|\n|1|1|1|1|\n|2|1|2|2|', /give each node one row/],
+    ['| index | n1 | n2 | n3 |\n|-|-|-|-|\n|1|1|1|1|\n|2|1|2|2|', /keep only a row per node/],
     ['| node | term | log |\n|-|-|-|\n|a|1|1|\n|b|1|1|\n|c|1|1|', /has "term", which is not/],
     ['n1: 1 one\nn2: 1\nn3: 1\nn4: 1', /^"n1: 1 one" has "one", which is not a term/],
     ['a: 1*3 2; b: 1; c: 1', /has "1\*3", which is not a term/],

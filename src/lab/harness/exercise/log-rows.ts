@@ -37,8 +37,7 @@ export function layoutOf(pasted: Rows): Layout {
 /** Says why the row may be something other than the log of one node, and how to write it. */
 export function doubtAbout(row: PastedRow, layout: Layout): string | null {
   const [{ name, cells }, { rows, header, series }] = [row, layout];
-  if (name && isRemark(name))
-    return `is not just a node's name and log; delete it, or ${rowAdvice}`;
+  if (name && isRemark(name)) return `is not just a node's name and log; ${rowAdvice}`;
   if (row.prefix !== rows[0]?.prefix)
     return 'does not begin like the first row; begin all rows with the same mark, or with none';
   if (header && cells.length > header.cells.length)
@@ -98,7 +97,7 @@ function mayBeInTable({ text, prefix }: PastedRow, pasted: Rows, series: Rows): 
 }
 
 function isCounting({ cells }: PastedRow): boolean {
-  const indexes = cells.map((cell) => Number(cell.replace(/^(?:index|entry|slot|#) ?/i, '')));
+  const indexes = cells.map((cell) => Number(/^(?:index|entry|#)? ?(\d+)$/i.exec(cell)?.[1]));
   return indexes.length > 0 && indexes.every((index, at) => index - at === indexes[0]);
 }
 

@@ -3,7 +3,7 @@
 import { canWin, clusterNodesMin, type LogTable, logOf } from './logs.ts';
 import { refusal } from './pasted-rows.ts';
 
-export const rowAdvice = 'give each node one row, like "S1: 1 1 2" or "S1: 1 1 2 (crashed)"';
+export const rowAdvice = 'keep only a row per node, like "S1: 1 1 2" or "S1: 1 1 2 (crashed)"';
 export const roleName = /^(?:the )?(?:old |new )?(?:leader|follower|candidate)(?: ?\d+| \p{L})?$/iu;
 /** One word, "Rack 1", "Server S1" or "New York". None has room for a remark, or for a second node. */
 const nameForms = [
@@ -51,7 +51,7 @@ export function checkText(text: string, { names }: LogTable): void {
   const hasOtherSize = nodes > 1 && nodes !== names.length;
   const isLikeRow = /[:=] *\d+$/.test(text);
   if (namesNode || givesState || hasOtherSize || isLikeRow || nodeState.test(wordsOf(text)))
-    throw refusal(text, `may change the answers; delete it, and ${rowAdvice}`);
+    throw refusal(text, `may change the answers; ${rowAdvice}`);
 }
 
 /** Returns the words in lower case, between spaces. Numbers become `#` and letters `@`, so that S4 matches S1, and d matches a. */
