@@ -30,6 +30,7 @@ const forms: Readonly<Record<string, readonly string[]>> = {
     '```text\nlog index 1 2 3 4\n- n1: 1 1 2\n- n2: 1\n- n3: empty\n```',
     '| 1 | 2 | 3 |\n|-|-|-|\n| 1 | 1 | 2 |\n| 1 | | |\n| - | | |',
   ],
+  'Di,Bo,Cy': ['Di 1 1 2\nBo 1\nCy -'],
   'S1,S2,S3': [
     '## Exercise 1\n\n| | 1 | 2 | 3 |\n|---|:-:|---|---|\n| **S1** | 1 | 1 | 2 |\n| S2 | 1 | - | - |\n| S3 | | | |',
     '| Server | Log |\n|---|---|\n| S1 | 1, 1, 2 |\n| S2 | `1` |\n| S3 | |',
@@ -137,6 +138,15 @@ test('a first row of 1 2 3 is a log where it cannot be a header', () => {
     'pos: [1 2 3]\na: 1\nb: 1\nc: 1',
   ])
     assert.deepEqual(readTable(text).logs[0], [1, 2, 3], text);
+});
+
+test('the last of three rows with free names is a node, unless it may be the total of the other two', () => {
+  for (const text of [
+    'Ann,1,1\nBo,1,1\nCy,1,',
+    '| | 1 | 2 |\n|-|-|-|\n| Ann | 1 | 1 |\n| Bo | 1 | |\n| Cy | 2 | 2 |',
+  ])
+    assert.deepEqual(readTable(text).names, ['Ann', 'Bo', 'Cy'], text);
+  assertRefused([['Ann,1,1\nBo,1,1\nSumme,2,2', /^"Summe 2 2" may be/]]);
 });
 
 function assertRefused(cases: readonly (readonly [text: string, message: RegExp])[]): void {

@@ -121,14 +121,14 @@ function isInPlace(row: PastedRow, rows: Rows): boolean {
   return row.line === first.line + rows.indexOf(row) && row.column === first.column && !isNumbered;
 }
 
-/** Whether the last row, below a whole cluster, counts or adds up the columns. */
-function isTotal(row: PastedRow, rows: Rows): boolean {
+/** Whether the last row, below at least `aboveMin` others, counts or adds up the columns. */
+function isTotal(row: PastedRow, rows: Rows, aboveMin = clusterNodesMin): boolean {
   const isTotalOf = (cell: string, at: number) => {
     const terms = rows.slice(0, -1).flatMap(({ cells }) => Number(cells[at]) || []);
     return [terms.length, terms.reduce((sum, term) => sum + term, 0)].includes(Number(cell));
   };
-  const isBelowCluster = row === rows.at(-1) && rows.length > clusterNodesMin;
-  return isBelowCluster && row.cells.length > 0 && row.cells.every(isTotalOf);
+  const isBelow = row === rows.at(-1) && rows.length > aboveMin;
+  return isBelow && row.cells.length > 0 && row.cells.every(isTotalOf);
 }
 
 /** Rows that are typed on one line are all nodes. So are three that are typed alike, because a cluster needs three. */
@@ -146,7 +146,8 @@ function mayBeText(row: PastedRow, { rows, header }: Layout): boolean {
   if (cells.length < 2 && titleWord.test(text)) return true;
   if (cells.length === 0) return !row.isInMarkdown;
   const isOdd = rows.some((one) => one.style !== style && one.cells[0] && !one.isMarked);
-  return isOdd || (cells.length === 1 && style === 'spaces');
+  const isMiddleOfThree = rows.length === clusterNodesMin && row === rows[1];
+  return isOdd || (cells.length === 1 && style === 'spaces' && !isMiddleOfThree);
 }
 
 /** A header stands first, and counts all columns. Titles and summaries stand first or last, and few begin with 1 and go on. */
@@ -154,7 +155,8 @@ function isDoubtfulEnd(row: PastedRow, layout: Layout): boolean {
   const [{ name, cells }, { rows, header, series }] = [row, layout];
   if (cells.length === 0 || isTypedCluster(layout)) return false;
   const isLikeLog = !name || (cells[0] === '1' && (cells.length > 1 || row.isInMarkdown));
-  if (row === rows.at(-1)) return !isLikeLog || series.length > 0;
+  const mayBeSpare = rows.length !== clusterNodesMin || isTotal(row, rows, 2);
+  if (row === rows.at(-1)) return (!isLikeLog && mayBeSpare) || series.length > 0;
   const spansAll = cells.length > 1 && rows.every((one) => one.cells.length <= cells.length);
   return row === rows[0] && !header && (!isLikeLog || (spansAll && isCounting(row)));
 }
