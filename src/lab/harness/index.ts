@@ -34,6 +34,7 @@ export { type LabNodeClass, nodesOfClass } from './paper/plumbing.ts';
 export { cutSentences, withNeedOfCut } from './report/cut-messages.ts';
 export {
   failureLines,
+  handlerSentence,
   type ReportContext,
   stderrOfStep,
   unshrunkSentences,

@@ -207,7 +207,10 @@ test('a failure report shows what the node wrote to stderr while handling the in
     }
   }
   const lines = failureLines(failureOf([{ type: 'calm', goal: 'leader' }], WritesToStderr));
-  assert.match(lines.slice(-3).join('\n'), /^Likely cause.*\n +n\d \| [23] votes\n +The rule/);
+  assert.match(
+    lines.slice(-4).join('\n'),
+    /^Likely cause.*\n +n\d \| [23] votes\n +The rule.*\n +Look at how n\d handles RequestVoteReply\.$/,
+  );
 });
 
 test("the grader gives exactly one warning if a student's node uses a nonstandard name for a Raft message", () => {

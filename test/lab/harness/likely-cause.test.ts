@@ -45,7 +45,8 @@ interface FailingRun {
 const rules: readonly (readonly [bugs: RegExp, rule: RegExp])[] = [
   [/is counted/, /Each voter counts once/],
   [/votes twice|clears the vote/, /at most one candidate/],
-  [/does not clear the vote|vote is refused/, /grants its vote if/],
+  [/does not clear the vote/, /A vote holds for one term/],
+  [/vote is refused/, /grants its vote if/],
   [/stays leader/, /sees a higher term/],
   [/does not yield/, /candidate that hears from the leader/],
   [/votes without checking|ignores last terms/, /votes only for a candidate/],

@@ -75,7 +75,7 @@ for (const [method, goal, missing, cause] of [
     'advanceCommitIndex',
     'write',
     noWrite,
-    /has not committed index 1, which n1, n2 and n3 have confirmed, although a majority of the 3 nodes is 2/,
+    /has not committed index 1, which n1 and n2 have confirmed, although a majority of the 3 nodes is 2/,
   ],
   ['applyCommitted', 'write', noWrite, /has committed index 1, but its lastApplied is still 0/],
 ] as const) {

@@ -128,6 +128,46 @@ const backingOffByTerm = subclass(`
     super.onAppendEntriesReply(from, reply);
   }`);
 
+/** A follower trusts that index 0 matches, and that committed entries do. Only a wrong request could prove it wrong. */
+const shortcuts = subclass(`
+  hasPreviousEntry(request) {
+    return request.prevLogIndex === 0 || super.hasPreviousEntry(request);
+  }
+  storeEntries(prevLogIndex, entries) {
+    const isCommitted = prevLogIndex >= this.snapshotIndex && prevLogIndex + entries.length <= this.commitIndex;
+    if (!isCommitted) super.storeEntries(prevLogIndex, entries);
+  }`);
+
+export const ownFields = subclass(`
+  send(dest, body) {
+    super.send(dest, body.type === 'ClientReply' ? body : { ...body, sender: this.id, isUrgent: true });
+  }`);
+
+/** The poll names the term that the node would stand in, as in etcd. */
+export const preVoteInRequestVote = subclass(`
+  preVotes = null;
+  onElectionTimeout() {
+    this.preVotes = new Set([this.id]);
+    this.leaderId = null;
+    this.resetElectionTimer();
+    const { id: candidateId, lastLogIndex } = this;
+    const poll = { term: this.currentTerm + 1, candidateId, lastLogIndex, lastLogTerm: this.termAt(lastLogIndex) };
+    for (const peer of this.peers) this.send(peer, { type: 'RequestVote', ...poll, isPoll: true });
+  }
+  onRequestVote(from, request) {
+    if (!('isPoll' in request)) return super.onRequestVote(from, request);
+    const voteGranted = request.term > this.currentTerm && this.isUpToDate(request);
+    this.send(from, { type: 'RequestVoteReply', term: voteGranted ? request.term : this.currentTerm, voteGranted, isPoll: true });
+  }
+  onRequestVoteReply(from, reply) {
+    if (!('isPoll' in reply)) return super.onRequestVoteReply(from, reply);
+    if (!reply.voteGranted) return this.observeTerm(reply.term);
+    if (reply.term !== this.currentTerm + 1 || !this.preVotes || this.leaderId) return;
+    if (this.preVotes.add(from).size < this.majority) return;
+    this.preVotes = null;
+    super.onElectionTimeout();
+  }`);
+
 export const designs: Readonly<Record<string, readonly Edit[]>> = {
   'one entry per message': [limitedTo(1)],
   batches: [limitedTo(3), writesWaitForHeartbeat],
@@ -136,4 +176,7 @@ export const designs: Readonly<Record<string, readonly Edit[]>> = {
   PreVote: [preVote],
   'empty heartbeats': [emptyHeartbeats],
   'backing off by term': [backingOffByTerm],
+  shortcuts: [shortcuts],
+  'fields of its own': [ownFields],
+  'PreVote in RequestVote': [preVoteInRequestVote],
 };

@@ -124,6 +124,15 @@ export const leaderRules: readonly PaperRule[] = [
           'if (!reply.success && this.nextIndex[from] > this.lastLogIndex) return;',
         ),
       ),
+      harmful(
+        'only-newest-entry-sent',
+        after(
+          'const { currentTerm: term, id: leaderId, commitIndex: leaderCommit } = this;',
+          'this.nextIndex[peer] = Math.max(this.nextIndex[peer], this.lastLogIndex);',
+        ),
+        before('const stepBack', 'if (!reply.success) return;'),
+      ),
+      harmful('rejection-ignored', before('const stepBack', 'if (!reply.success) return;')),
       harmless(
         'retry-waits-for-heartbeat',
         'The next heartbeat is the retry.',

@@ -26,46 +26,65 @@ const plumbing = edited(starterText('plumbing.mjs'), [
  * in variables of its module, so these are swapped for each input.
  */
 const inProcessLoop = `
-export function createNode() {
-  let node = null;
-  let ownLog = [];
-  let ownSnapshot = null;
-  return ({ src, body, random }) => {
-    reportedLog = ownLog;
-    savedSnapshot = ownSnapshot;
-    answer = { lines: '', persist: [], electionTimerMs: undefined, starts: body.type === 'Init' };
-    if (answer.starts) node = new Raft(body);
-    node.random = random;
-    // The plumbing changes the body's prototype. No variant changes an entry or a snapshot in place.
-    handle(node, src, { ...body });
-    const done = JSON.stringify({ src: node.id, dest: 'lab', body: doneOf(node) });
-    ownLog = reportedLog;
-    ownSnapshot = savedSnapshot;
-    return answer.lines + done + '\\n';
-  };
+export { Raft };
+export function answerOf(state, { src, body, random }) {
+  reportedLog = state.log;
+  savedSnapshot = state.snapshot;
+  answer = { lines: '', persist: [], electionTimerMs: undefined, starts: body.type === 'Init' };
+  if (answer.starts) state.node = new Raft(body);
+  const { node } = state;
+  node.random = random;
+  // The plumbing changes the body's prototype. No variant changes an entry or a snapshot in place.
+  handle(node, src, { ...body });
+  const done = JSON.stringify({ src: node.id, dest: 'lab', body: doneOf(node) });
+  state.log = reportedLog;
+  state.snapshot = savedSnapshot;
+  return answer.lines + done + '\\n';
 }`;
+
+/** A node's object, and what the plumbing keeps about it. */
+export interface StarterState {
+  node: Record<string, unknown>;
+  log: unknown[];
+  snapshot: unknown;
+}
+
+export interface StarterProgram {
+  readonly Raft: { readonly prototype: object };
+  /** Handles the input, which changes `state`. Returns the node's output. */
+  answerOf(state: StarterState, input: LabInput): string;
+}
+
+export function newState(): StarterState {
+  return { node: {}, log: [], snapshot: null };
+}
 
 const solution = starterText('solution.mjs');
 
-/** Returns the node class of the solution with these edits. `name` is its file name in stack traces. */
-export async function starterNode(name: string, edits: readonly Edit[]): Promise<AnyNodeClass> {
+/** Loads the solution with these edits. `name` is its file name in stack traces. */
+export function starterProgram(name: string, edits: readonly Edit[]): Promise<StarterProgram> {
   const raft = edited(solution, [
     ...edits,
     remove("import { LabNode, run } from './plumbing.mjs';"),
     ['run(Raft);', inProcessLoop],
   ]);
   const source = Buffer.from(`${plumbing}\n${raft}\n//# sourceURL=${name}.mjs`);
-  const { createNode } = await import(`data:text/javascript;base64,${source.toString('base64')}`);
+  return import(`data:text/javascript;base64,${source.toString('base64')}`);
+}
+
+/** Returns the node class of the solution with these edits. */
+export async function starterNode(name: string, edits: readonly Edit[]): Promise<AnyNodeClass> {
+  const { answerOf } = await starterProgram(name, edits);
   return class {
     #sender: WireSender;
-    readonly #handle: (input: LabInput) => string = createNode();
+    readonly #state = newState();
 
     constructor(init: InitBody) {
       this.#sender = init;
     }
 
     answer(input: LabInput) {
-      const result = new AnswerReader(this.#sender).take(this.#handle(input));
+      const result = new AnswerReader(this.#sender).take(answerOf(this.#state, input));
       if (!result || 'fault' in result) throw new Error(result?.text);
       const { messages, done } = result;
       if (input.body.type === 'Init')

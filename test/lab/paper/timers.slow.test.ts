@@ -14,7 +14,7 @@ const drawnOnce = [
   subclass('onStart() { this.drawn = 150 + 150 * this.random; super.onStart(); }'),
 ];
 const fixedForEachNode = timeoutOf('100 + 50 * Number(this.id.slice(1))');
-const reused = /^n\d has begun \d+ elections, all with the same timeout of \d+ ms/;
+const reused = /^n\d has the same timeout of \d+ ms in each of its elections/;
 
 /** Returns the first failure of a stage's scripted trials, which every seed gets, and the warnings before it. */
 async function grade(stage: LabStage, edits: readonly Edit[]) {
@@ -48,7 +48,11 @@ for (const [design, edits] of Object.entries(timerDesigns)) {
 
     for (const [what, timeout, warning] of [
       ['a fixed timeout for each node', fixedForEachNode, reused],
-      ['a range of 15 ms', timeoutOf('150 + 15 * this.random'), /were between 15\d and 16\d ms/],
+      [
+        'a range of 15 ms',
+        timeoutOf('150 + 15 * this.random'),
+        /timeouts between 15\d and 16\d ms/,
+      ],
       ['a range of 25 ms', timeoutOf('150 + 25 * this.random'), /^$/],
     ] as const) {
       test(`passes the elections with ${what}, and is warned only if that is unsafe`, async () => {

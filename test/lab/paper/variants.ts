@@ -12,6 +12,7 @@ import { leaderRules } from './rules-for-leaders.ts';
 import { serverRules } from './rules-for-servers.ts';
 import { starterNode } from './starter-node.ts';
 import { stateRules } from './state.ts';
+import { fieldRules } from './wrong-fields.ts';
 
 export const variants = [
   stateRules,
@@ -21,6 +22,7 @@ export const variants = [
   leaderRules,
   installSnapshotRules,
   clientRules,
+  fieldRules,
 ]
   .flat()
   .flatMap((rule) => rule.variants);

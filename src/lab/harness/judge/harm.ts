@@ -81,6 +81,8 @@ export interface LikelyCause {
   /** The step's index in the run's `records`. */
   readonly step: number;
   readonly node: string;
+  /** The type of the input that the node was handling, such as `RequestVote` or `ElectionTimeout`. */
+  readonly handler: string;
   /** Describes how the node broke the Raft rule, in full sentences. */
   readonly text: string;
   /** States the Raft rule that the node broke, in full sentences. */

@@ -85,7 +85,11 @@ export function failureLines(failure: LabFailure, context: ReportContext = {}): 
     ),
   ];
   const reason = cause
-    ? [`Likely cause, in step ${cause.step}: ${cause.text}`, ...ruleLines(cause)]
+    ? [
+        `Likely cause, in step ${cause.step}: ${cause.text}`,
+        ...ruleLines(cause),
+        `  ${handlerSentence(cause)}`,
+      ]
     : stallLines(failure);
   // The steps of a node that is not repeatable prove nothing, and cannot be shrunk.
   const lines =
@@ -109,6 +113,11 @@ export function warningLines(
   const onCut = sentencesOnCut(records[step], isStarter).map((line) => `  ${line}`);
   const lines = [`Warning: ${text}`, `  The step: ${sentence}`, ...onCut, ...ruleLines(departure)];
   return lines.map((line) => withVisibleControls(line));
+}
+
+/** A step may have many inputs, so its sentence does not tell which handler to read. */
+export function handlerSentence({ node, handler }: LikelyCause): string {
+  return `Look at how ${node} handles ${handler}.`;
 }
 
 function ruleLines({ stderr, section, rule }: LikelyCause): string[] {

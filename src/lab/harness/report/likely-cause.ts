@@ -10,7 +10,7 @@ import { harmLinks } from './rules/harm-links.ts';
 import { leaderRules } from './rules/leader-rules.ts';
 import { renamedMessageRule, renamingIn } from './rules/renamed-messages.ts';
 import { resendRules } from './rules/resend-rules.ts';
-import type { PaperRule } from './rules/rule.ts';
+import type { PaperRule, Slip } from './rules/rule.ts';
 import { RunMemory } from './rules/run-memory.ts';
 import { earlierTermRule, serverRules } from './rules/server-rules.ts';
 import { snapshotRules } from './rules/snapshot-rules.ts';
@@ -34,35 +34,56 @@ const paperRules = [
 ];
 const firmRules = paperRules.filter(({ needsHarm }) => !needsHarm);
 
-function causeOf(
-  turn: LabTurn,
-  step: number,
-  paperRule: PaperRule,
-  violation: string,
-): LikelyCause {
-  const [rule = '', section = ''] = paperRule.rule.split(' §');
-  // The stderr of a program that failed is shown with its step, and is too long to repeat.
-  const [node, stderr] = [turn.input.dest, turn.fault ? [] : stderrOfStep({ turns: [turn] })];
-  return { step, node, text: `${node} ${violation}.`, rule, section, stderr };
+interface Departure extends Slip {
+  readonly rule: PaperRule;
 }
 
-/** Returns the first relevant rule that each turn breaks. Later rules mostly describe the same mistake again. */
-function* departures(
+function causeOf(
   records: readonly StepRecord[],
-  memory: RunMemory,
-  rules: readonly PaperRule[],
-  isRelevant: (rule: PaperRule, turn: LabTurn) => boolean = () => true,
-): Generator<LikelyCause, void> {
-  for (const [step, { turns }] of records.entries()) {
-    for (const turn of turns) {
-      memory.record(turn);
-      for (const rule of turn.fault ? crashRules : rules) {
-        const violation = rule.check(turn, memory);
-        if (!violation || !isRelevant(rule, turn)) continue;
-        yield causeOf(turn, step, rule, violation);
-        break;
-      }
+  { turn, rule: paperRule, violation }: Departure,
+): LikelyCause {
+  const [rule = '', section = ''] = paperRule.rule.split(' §');
+  const step = records.findIndex(({ turns }) => (turns.at(-1)?.number ?? 0) >= turn.number);
+  const { dest: node, body } = turn.input;
+  // The stderr of a program that failed is shown with its step, and is too long to repeat.
+  const stderr = turn.fault ? [] : stderrOfStep({ turns: [turn] });
+  return { step, node, handler: body.type, text: `${node} ${violation}.`, rule, section, stderr };
+}
+
+/** Checks the turns of a run in order, and keeps track of the nodes that a wrong message has misled. */
+class RuleCheck {
+  readonly #memory: RunMemory;
+  readonly #rules: readonly PaperRule[];
+  /** For each turn that sent a wrong message, the departure that made it wrong. */
+  readonly #wrongSenders = new Map<LabTurn | undefined, Departure>();
+
+  constructor(memory: RunMemory, rules: readonly PaperRule[]) {
+    this.#memory = memory;
+    this.#rules = rules;
+  }
+
+  /** Returns the departure that made this turn's input wrong, if there is one. */
+  misleaderOf(turn: LabTurn): Departure | undefined {
+    return this.#wrongSenders.get(this.#memory.senderOf(turn));
+  }
+
+  /** Returns the rules that the next turn breaks. Later ones mostly describe the same mistake again. */
+  take(turn: LabTurn, mayMatter: (rule: PaperRule) => boolean = () => true): Departure[] {
+    this.#memory.record(turn);
+    const broken: Departure[] = [];
+    for (const rule of turn.fault ? crashRules : this.#rules) {
+      // Such a rule often looks through the whole run, which takes long for each turn of a stall.
+      if (rule.needsHarm && !rule.misleads && !mayMatter(rule)) continue;
+      const violation = rule.check(turn, this.#memory);
+      if (violation) broken.push({ turn, rule, violation });
     }
+    const own = broken.find(({ rule }) => rule.misleads);
+    const misleader = this.misleaderOf(turn);
+    // The reply to a wrong request may be wrong too, although it keeps every rule.
+    const isRequest = !turn.input.body.type.endsWith('Reply');
+    const root = own ? (misleader ?? own) : isRequest && misleader;
+    if (root) this.#wrongSenders.set(turn, root);
+    return broken;
   }
 }
 
@@ -70,21 +91,51 @@ function hasRenamedMessages(memory: RunMemory): boolean {
   return memory.turns.some((turn) => renamingIn(turn, memory));
 }
 
-/** Returns all departures in order. Pass the original `records`: messages are matched by object identity. */
+/**
+ * Returns the first departure of each turn, except those on a wrong message. Pass the original `records`: messages are
+ * matched by object identity.
+ */
 export function departuresOf(records: readonly StepRecord[]): LikelyCause[] {
   const memory = new RunMemory(records);
-  return [
-    ...departures(records, memory, hasRenamedMessages(memory) ? [renamedMessageRule] : firmRules),
-  ];
+  const check = new RuleCheck(
+    memory,
+    hasRenamedMessages(memory) ? [renamedMessageRule] : firmRules,
+  );
+  return memory.turns.flatMap((turn) => {
+    const [first] = check.take(turn);
+    return first && !check.misleaderOf(turn) ? causeOf(records, first) : [];
+  });
 }
 
-/** Returns the first departure that is linked to the harm. It too needs the original `records`. */
+/** A stall is explained by its later half, but the same mistake is easier to follow where it first appears. */
+function firstLike(departure: Departure, earlier: readonly Departure[]): Departure {
+  const isLike = ({ rule, turn }: Departure) =>
+    rule === departure.rule && turn.input.body.type === departure.turn.input.body.type;
+  return (!departure.rule.needsHarm && earlier.find(isLike)) || departure;
+}
+
+/**
+ * Finds the first departure that is linked to the harm, and follows it back to where the mistake was made: to another
+ * turn of the node, or to the sender of a wrong message. It too needs the original `records`.
+ */
 export function likelyCause(records: readonly StepRecord[], harm: Harm): LikelyCause | null {
   const untilHarm = records.slice(0, harm.step + 1);
   const memory = new RunMemory(untilHarm, lastWrongValueIn(untilHarm));
   if (hasRenamedMessages(memory)) return null;
   const links = harmLinks(untilHarm, harm);
-  const isLinked = ({ leadsTo }: PaperRule, turn: LabTurn) => leadsTo.some((to) => links[to](turn));
-  const [first = null] = departures(untilHarm, memory, paperRules, isLinked);
-  return first;
+  const check = new RuleCheck(memory, paperRules);
+  const earlier: Departure[] = [];
+  for (const turn of memory.turns) {
+    const isLinked = ({ leadsTo }: PaperRule) => leadsTo.some((to) => links[to](turn));
+    const broken = check.take(turn, isLinked);
+    const linked = broken.find(({ rule }) => isLinked(rule));
+    if (!check.misleaderOf(turn)) earlier.push(...broken.filter(({ rule }) => !rule.tracesTo));
+    if (!linked) continue;
+    const made = { ...linked, ...linked.rule.tracesTo?.(turn, memory) };
+    for (const next of memory.turns.slice(turn.number, made.turn.number))
+      check.take(next, () => false);
+    const root = check.misleaderOf(turn) ?? check.misleaderOf(made.turn) ?? made;
+    return causeOf(records, harm.guarantee === 'progress' ? firstLike(root, earlier) : root);
+  }
+  return null;
 }

@@ -36,6 +36,14 @@ const replyComesTwice: PlainRun = function* (explorer) {
     if (message.src === 'n2') yield* explorer.deliver(message);
 };
 
+/** n2 hears from the leader again, after it has confirmed an entry that only two of five nodes have. */
+const minorityHearsAgain: PlainRun = function* (explorer) {
+  yield* leadInVain(explorer, 1);
+  yield* explorer.replicate('n1', 'n2');
+  yield* explorer.fireTimer('n1');
+  yield* explorer.replicate('n1', 'n2');
+};
+
 /** Each follower confirms a different part of the log. */
 const followersAreStaggered: PlainRun = function* (explorer) {
   explorer.writeCounts = [longLogEntries];
@@ -252,6 +260,7 @@ export const commitRuns: AimedRuns = {
     [5, followerRefuses],
     [5, confirmationIsOutdated],
     [5, followersAreStaggered],
+    [5, minorityHearsAgain],
   ],
   persistence: [
     [3, nobodyWrites],

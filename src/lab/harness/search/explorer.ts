@@ -5,7 +5,7 @@
 
 import { assertPresent } from '../../../core/base/index.ts';
 import { majority } from '../../../core/control/index.ts';
-import { isPlainVoteRequest } from '../cluster/candidacies.ts';
+import { preVotesIn } from '../cluster/candidacies.ts';
 import { nameOfMessage, prefixOf } from '../cluster/network.ts';
 import type { LabCommand, LabTask, PeerBody } from '../cluster/protocol.ts';
 import { bringsSnapshot } from '../cluster/snapshots.ts';
@@ -114,7 +114,11 @@ export class Explorer {
     const asksAgain = () => {
       const newest = this.moment.messages.findLast(({ number }) => number > lastSent);
       const isStanding = role === 'candidate' && this.node(id).currentTerm === currentTerm;
-      return isStanding && newest !== undefined && isPlainVoteRequest(newest.body);
+      if (!isStanding || newest?.body.type !== 'RequestVote') return false;
+      const turns = this.run.records.flatMap((record) => record.turns);
+      return [...preVotesIn(turns)].every(({ sent }) =>
+        sent.every(({ body }) => body !== newest.body),
+      );
     };
     const isSilent = () =>
       (this.lastSent === lastSent || asksAgain()) && this.node(id).role === role;

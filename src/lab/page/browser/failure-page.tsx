@@ -2,7 +2,13 @@
 
 import { type ReactNode, useMemo } from 'react';
 import { ThemeButton } from '../../../screens/web/page/index.ts';
-import { cutSentences, guarantees, stepSentences, unshrunkSentences } from '../../harness/index.ts';
+import {
+  cutSentences,
+  guarantees,
+  handlerSentence,
+  stepSentences,
+  unshrunkSentences,
+} from '../../harness/index.ts';
 import type { FailurePlayback } from '../playback.ts';
 import { HarmBanner } from './harm-banner.tsx';
 import { LabPicture } from './lab-picture.tsx';
@@ -19,7 +25,8 @@ export function FailurePage({ title, failure, context, stderr }: FailurePlayback
       {stderr[step]?.[0] !== undefined && <pre title="stderr">{stderr[step].join('\n')}</pre>}
       {cause?.step === step && (
         <p className="lab-note">
-          <b>Likely cause.</b> {cause.text} <b>The rule (section {cause.section}):</b> {cause.rule}
+          <b>Likely cause.</b> {cause.text} <b>The rule (section {cause.section}):</b> {cause.rule}{' '}
+          {handlerSentence(cause)}
         </p>
       )}
       {cause?.step === step && cause.stderr.some((line) => !stderr[step]?.includes(line)) && (

@@ -3,16 +3,18 @@
 import { joinNames } from '../../../../core/base/index.ts';
 import { asksAgain, beginsElection } from '../../cluster/candidacies.ts';
 import type { RequestVoteBody } from '../../cluster/protocol.ts';
-import type { LabNodeState } from '../../cluster/state.ts';
+import type { LabNodeState, LabTurn } from '../../cluster/state.ts';
 import {
   grantsVote,
   keepsTimer,
   majorityText,
   onInput,
   type PaperRule,
+  type Slip,
   sentOfType,
   termInLog,
 } from './rule.ts';
+import type { RunMemory } from './run-memory.ts';
 import { reusesTimeout } from './timeout-rules.ts';
 
 function isBehind({ lastLogIndex, lastLogTerm }: RequestVoteBody, voter: LabNodeState): boolean {
@@ -26,6 +28,34 @@ function logEnd(index: number, term: number | null): string {
 
 function ownLogEnd(node: LabNodeState): string {
   return logEnd(node.log.length, termInLog(node, node.log.length));
+}
+
+/** Blames the start of an election that was won too soon, if only the votes of earlier elections explain the win. */
+function keptVotes(turn: LabTurn, memory: RunMemory): Slip | false {
+  const { id, currentTerm } = turn.after;
+  const start = memory.lastTurn(turn, beginsElection);
+  const replies = memory.turns
+    .slice(0, turn.number)
+    .filter(
+      ({ input: { dest, body } }) =>
+        dest === id && body.type === 'RequestVoteReply' && !memory.isPreVote(body),
+    );
+  const voters = memory.votersOf(id, currentTerm);
+  const isMiscounted =
+    replies.filter(({ number }) => number > (start?.number ?? 0)).length >= voters.length;
+  if (!start || isMiscounted || 2 * voters.length >= memory.nodes) return false;
+  const earlier = new Set(replies.flatMap(({ before }) => memory.votersOf(id, before.currentTerm)));
+  const kept = [...earlier].filter((voter) => !voters.includes(voter));
+  const violation = `began the election of term ${currentTerm}, and won it as if the earlier votes of ${joinNames(kept)} still counted`;
+  return voters.length + kept.length >= memory.majority && { turn: start, violation };
+}
+
+/** If this turn's input grants a PreVote, returns the turn that asked for it. */
+function grantedPoll(turn: LabTurn, memory: RunMemory): LabTurn | undefined {
+  const { body } = turn.input;
+  const isGrant = body.type === 'RequestVoteReply' && body.voteGranted && memory.isPreVote(body);
+  const answer = isGrant && memory.senderOf(turn);
+  return answer ? memory.senderOf(answer) : undefined;
 }
 
 const startRule =
@@ -52,7 +82,7 @@ export const electionRules: readonly PaperRule[] = [
       if (
         input.body.type === 'ElectionTimeout' &&
         after.currentTerm === before.currentTerm &&
-        !asksAgain(turn)
+        !asksAgain(turn, memory.preVotes)
       )
         return `began an election without leaving term ${after.currentTerm}`;
       if (after.role === 'follower') return 'asked for votes as a follower';
@@ -63,10 +93,21 @@ export const electionRules: readonly PaperRule[] = [
     rule: `${startRule} §5.2`,
     leadsTo: ['noLeader'],
     needsHarm: true,
-    check: (turn, { turns }) =>
-      asksAgain(turn) &&
+    check: (turn, { turns, preVotes }) =>
+      asksAgain(turn, preVotes) &&
       !turns.some((other) => other.before.role === 'candidate' && beginsElection(other)) &&
       `asked for votes again without leaving term ${turn.after.currentTerm}`,
+  },
+  {
+    rule: `${startRule} §5.2`,
+    leadsTo: ['noLeader'],
+    needsHarm: true,
+    // Such a request passes for a PreVote, but nobody answers it, and no election follows.
+    check: (turn, { sentTypes, preVotes, end }) =>
+      preVotes.has(turn) &&
+      end.every(({ currentTerm }) => currentTerm === 0) &&
+      !sentTypes.has('RequestVoteReply') &&
+      'asked for votes, but never leaves term 0',
   },
   {
     rule: `${startRule} It must not wait for the real clock, because the lab simulates time. §5.2`,
@@ -80,11 +121,13 @@ export const electionRules: readonly PaperRule[] = [
     }),
   },
   {
-    rule: "RequestVote carries the index and the term of the candidate's last entry. §5.4.1",
+    rule: "RequestVote carries the candidate's id, and the index and the term of its last entry. §5.4.1",
     leadsTo: ['unfitLeader', 'noLeader'],
+    misleads: true,
     check: (turn) => {
-      const { log } = turn.after;
+      const { id, log } = turn.after;
       for (const { body } of sentOfType(turn, 'RequestVote')) {
+        if (body.candidateId !== id) return `sent RequestVote with candidateId ${body.candidateId}`;
         if (
           body.lastLogIndex !== log.length ||
           body.lastLogTerm !== termInLog(turn.after, log.length)
@@ -122,6 +165,21 @@ export const electionRules: readonly PaperRule[] = [
     },
   },
   {
+    rule: 'A vote holds for one term. A node that moves to a later term clears votedFor, whichever message it learns that term from. §5.2',
+    leadsTo: ['noLeader'],
+    check: ({ input, before, after }) => {
+      const { id, role, currentTerm, votedFor } = after;
+      if (currentTerm <= before.currentTerm || votedFor !== before.votedFor) return null;
+      // The node may vote for the same one again: for itself as it stands, or for the sender of a request.
+      const isCastAgain =
+        votedFor === id
+          ? role !== 'follower'
+          : votedFor === input.src && !input.body.type.endsWith('Reply');
+      if (votedFor === null || isCastAgain) return null;
+      return `moved to term ${currentTerm}, but kept its vote for ${votedFor} from term ${before.currentTerm}`;
+    },
+  },
+  {
     rule: 'A node votes only for a candidate whose log is at least as up to date as its own: the later last term wins, and with equal terms the longer log. §5.4.1',
     leadsTo: ['unfitLeader'],
     check: onInput('RequestVote', (request, turn) => {
@@ -139,17 +197,44 @@ export const electionRules: readonly PaperRule[] = [
         request.term > before.currentTerm ||
         (request.term === before.currentTerm && before.votedFor === null);
       if (!isFree || isBehind(request, before) || grantsVote(turn)) return null;
-      const { currentTerm, votedFor } = turn.after;
-      if (votedFor === input.src)
+      if (turn.after.votedFor === input.src)
         return `noted a vote for ${input.src}, but sent it no RequestVoteReply with voteGranted`;
-      if (currentTerm > before.currentTerm && votedFor !== null && votedFor === before.votedFor)
-        return `moved to term ${currentTerm}, but kept its vote for ${votedFor} from term ${before.currentTerm}`;
       return `did not vote for ${input.src} in term ${request.term}, although its vote was free, ${input.src}'s log ${logEnd(request.lastLogIndex, request.lastLogTerm)}, and its own ${ownLogEnd(before)}`;
     }),
   },
   {
+    rule: 'A node without a leader grants a PreVote if it would give that candidate its vote in the next term: the later last term wins, and with equal terms the longer log. §5.4.1',
+    leadsTo: ['noLeader'],
+    needsHarm: true,
+    check: (turn, memory) => {
+      const { input, before } = turn;
+      const { src, body } = input;
+      if (body.type !== 'RequestVote' || memory.inputType !== 'PreVote') return null;
+      const term = memory.senderOf(turn)?.after.currentTerm ?? 0;
+      if (memory.withLeader.has(before.id) || term < before.currentTerm) return null;
+      if (isBehind(body, before) || memory.turnsFrom(turn).some(grantsVote)) return null;
+      return `refused the PreVote of ${src}, whose log ${logEnd(body.lastLogIndex, body.lastLogTerm)}, although its own ${ownLogEnd(before)}`;
+    },
+  },
+  {
+    rule: 'A node whose PreVote a majority grants increments currentTerm, and begins an election. §5.2',
+    leadsTo: ['noLeader'],
+    needsHarm: true,
+    check: (turn, memory) => {
+      const poll = grantedPoll(turn, memory);
+      if (!poll || memory.turnsFrom(turn).some(beginsElection)) return null;
+      const grants = memory
+        .turnsFrom(poll)
+        .filter((one) => one.number <= turn.number && grantedPoll(one, memory) === poll);
+      const voters = [...new Set([turn.after.id, ...grants.map(({ input }) => input.src)])].sort();
+      if (voters.length < memory.majority) return null;
+      return `has the PreVotes of ${joinNames(voters)}, but never leaves term ${turn.after.currentTerm}`;
+    },
+  },
+  {
     rule: 'A candidate wins with the votes of a majority. Each voter counts once, and only a vote of the current term counts. §5.2',
     leadsTo: ['twoLeaders', 'unfitLeader'],
+    tracesTo: keptVotes,
     check: ({ before, after }, memory) => {
       const isNew = before.role !== 'leader' || before.currentTerm !== after.currentTerm;
       if (after.role !== 'leader' || !isNew) return null;

@@ -55,6 +55,18 @@ function needlessLoss(request: AppendEntriesBody, { before, after }: LabTurn): n
   return conflicts || mayCut ? null : index;
 }
 
+function needlessRefusal(
+  { term, prevLogIndex, prevLogTerm }: AppendEntriesBody,
+  turn: LabTurn,
+): string | null {
+  if (term < turn.before.currentTerm || prevLogIndex < snapshotIndexOf(turn.before)) return null;
+  if (termInLog(turn.before, prevLogIndex) !== prevLogTerm || acceptsEntries(turn)) return null;
+  return `did not accept AppendEntries, although its log matches at index ${prevLogIndex}`;
+}
+
+const acceptRule =
+  'A follower accepts AppendEntries of its term if its log matches at prevLogIndex. Every log matches at index 0. §5.3';
+
 export const consistencyRule =
   'A follower refuses AppendEntries, also an empty one, unless its log has an entry at prevLogIndex whose term is prevLogTerm. It stores and commits nothing from a request that it refuses. §5.3';
 
@@ -131,7 +143,8 @@ export const followerRules: readonly PaperRule[] = [
   },
   {
     rule: matchIndexRule,
-    leadsTo: ['wrongCount', 'crash', 'divergedLog'],
+    leadsTo: ['wrongCount', 'crash', 'divergedLog', 'noService'],
+    misleads: true,
     check: onInput('AppendEntries', (request, turn, memory) => {
       const reply = sentOfType(turn, 'AppendEntriesReply')[0]?.body;
       const known = Math.max(lastNewIndex(request), memory.knownMatch(turn));
@@ -179,14 +192,21 @@ export const followerRules: readonly PaperRule[] = [
     }),
   },
   {
-    rule: 'A follower accepts AppendEntries of its term if its log matches at prevLogIndex. Every log matches at index 0. §5.3',
-    leadsTo: ['stuckLog'],
-    check: onInput('AppendEntries', ({ term, prevLogIndex, prevLogTerm, entries }, turn) => {
-      if (entries.length === 0 || term < turn.before.currentTerm) return null;
-      if (prevLogIndex < snapshotIndexOf(turn.before)) return null;
-      if (termInLog(turn.before, prevLogIndex) !== prevLogTerm || acceptsEntries(turn)) return null;
-      return `did not accept AppendEntries, although its log matches at index ${prevLogIndex}`;
-    }),
+    rule: acceptRule,
+    leadsTo: ['stuckLog', 'noService'],
+    misleads: true,
+    check: onInput('AppendEntries', (request, turn) => request.entries.length > 0 && needlessRefusal(request, turn)),
+  },
+  {
+    rule: acceptRule,
+    leadsTo: ['noService'],
+    // In the first stage, a node may answer a heartbeat as it likes.
+    needsHarm: true,
+    misleads: true,
+    check: onInput(
+      'AppendEntries',
+      (request, turn) => sentOfType(turn, 'AppendEntriesReply').length > 0 && needlessRefusal(request, turn),
+    ),
   },
   {
     rule: 'A follower replies to every AppendEntries of its term, also to an empty one that it refuses. Only a reply tells the leader what to send next. §5.3',

@@ -10,14 +10,7 @@ import {
   sharedLength,
 } from '../../judge/entries.ts';
 import { servedClients } from '../../judge/safety-judge.ts';
-import {
-  acceptsEntries,
-  majorityText,
-  onInput,
-  type PaperRule,
-  sentOfType,
-  termInLog,
-} from './rule.ts';
+import { majorityText, onInput, type PaperRule, sentOfType, termInLog } from './rule.ts';
 import type { RunMemory } from './run-memory.ts';
 
 /** A leader counts as stuck after this many rejections of one prevLogIndex. A few are normal when replies are late. */
@@ -37,6 +30,23 @@ function servedUncommitted({ sent }: LabTurn, memory: RunMemory, op: LabCommand[
 function hasLedSince({ before }: Pick<LabTurn, 'before'>, { after }: LabTurn): boolean {
   return (
     before.role === 'leader' && after.role === 'leader' && before.currentTerm === after.currentTerm
+  );
+}
+
+/** Returns a follower whose matchIndex is above what it has confirmed to this leader, and that matchIndex. */
+function unconfirmedMatch({ after }: LabTurn, memory: RunMemory): [string, number] | undefined {
+  if (after.role !== 'leader') return undefined;
+  const { matches } = memory.inTerm(after.id, after.currentTerm);
+  return Object.entries(after.matchIndex).find(
+    ([peer, index]) => peer !== after.id && index > (matches.get(peer) ?? 0),
+  );
+}
+
+function unconfirmedText(turn: LabTurn, memory: RunMemory): string | false {
+  const [peer, index] = unconfirmedMatch(turn, memory) ?? [];
+  return (
+    !!peer &&
+    `has matchIndex ${index} for ${peer}, which ${peer} has not confirmed in term ${turn.after.currentTerm}`
   );
 }
 
@@ -64,14 +74,16 @@ export const leaderRules: readonly PaperRule[] = [
     },
   },
   {
-    rule: 'Only a leader sends AppendEntries: its entries from nextIndex on, with the index and the term of the entry just before them, and its commitIndex. §5.3',
+    rule: 'Only a leader sends AppendEntries: its id, its entries from nextIndex on, with the index and the term of the entry just before them, and its commitIndex. §5.3',
     leadsTo: ['wrongEntry', 'wrongRequest', 'crash', 'noService', 'failingNode'],
+    misleads: true,
     check: (turn) => {
       const { before, after } = turn;
       for (const { dest, body } of sentOfType(turn, 'AppendEntries')) {
         const { prevLogIndex, prevLogTerm, entries, leaderCommit } = body;
         const hasLed = before.role === 'leader' && before.currentTerm === body.term;
         if (after.role !== 'leader' && !hasLed) return `sent AppendEntries as a ${after.role}`;
+        if (body.leaderId !== after.id) return `sent ${dest} leaderId ${body.leaderId}`;
         if (termInLog(after, prevLogIndex) !== prevLogTerm)
           return `sent ${dest} prevLogIndex ${prevLogIndex} and prevLogTerm ${prevLogTerm}, but has no such entry in its own log`;
         if (!entries.every((entry, at) => isSameLabEntry(entry, after.log[prevLogIndex + at])))
@@ -94,15 +106,15 @@ export const leaderRules: readonly PaperRule[] = [
   {
     rule: "A follower's matchIndex starts at 0 in each term, and rises only to what that follower has confirmed in this term. A reply of an earlier term is ignored. §5.3",
     leadsTo: ['wrongCount', 'noService', 'failingNode'],
-    check: ({ after: { id, role, currentTerm, matchIndex } }, memory) => {
-      if (role !== 'leader') return null;
-      const { matches } = memory.inTerm(id, currentTerm);
-      for (const peer in matchIndex) {
-        if (peer !== id && (matchIndex[peer] ?? 0) > (matches.get(peer) ?? 0))
-          return `has matchIndex ${matchIndex[peer]} for ${peer}, which ${peer} has not confirmed in term ${currentTerm}`;
-      }
-      return null;
+    tracesTo: (turn, memory) => {
+      const [peer = '', index] = unconfirmedMatch(turn, memory) ?? [];
+      const raised = memory.lastTurn(
+        turn,
+        ({ before }) => before.role !== 'leader' || before.matchIndex[peer] !== index,
+      );
+      return raised && { turn: raised };
     },
+    check: unconfirmedText,
   },
   {
     rule: 'A leader counts copies only for an entry of its own term. Earlier entries are committed along with such an entry (Figure 8). §5.4.2',
@@ -181,15 +193,22 @@ export const leaderRules: readonly PaperRule[] = [
     rule: 'A client repeats its request because it has no reply. The leader answers it again, although the command takes effect only once. §8',
     leadsTo: ['unansweredRetry'],
     needsHarm: true,
+    tracesTo: (turn, memory) => {
+      const { body } = turn.input;
+      if (body.type !== 'ClientRequest') return false;
+      const applies = ({ before, after }: LabTurn) =>
+        after.log
+          .slice(Math.max(before.lastApplied, turn.after.log.length - 1), after.lastApplied)
+          .some(({ command }) => command?.client === body.command.client);
+      const applied = memory.turnsFrom(turn).find(applies);
+      const violation = `applied the repeated ${labCommandText(body.command)}, and sent the client no ClientReply with ok`;
+      return applied && { turn: applied, violation };
+    },
     check: onInput('ClientRequest', ({ command }, { number, after }, { requests, turns }) => {
       if (after.role !== 'leader' || requests.get(command.client)?.number === number) return null;
       const later = turns.slice(number - 1);
       if (later.some((turn) => servedClients(turn).includes(command.client))) return null;
-      const last = later.findLast(({ input }) => input.dest === after.id)?.after ?? after;
-      const applied = last.log
-        .slice(after.log.length - 1, last.lastApplied)
-        .some((entry) => entry.command?.client === command.client);
-      return `got ${labCommandText(command)} again, ${applied ? 'applied its entry, ' : ''}and sent the client no ClientReply with ok`;
+      return `got ${labCommandText(command)} again, and sent the client no ClientReply with ok`;
     }),
   },
   {
@@ -203,34 +222,21 @@ export const leaderRules: readonly PaperRule[] = [
     }),
   },
   {
-    rule: "When a follower refuses AppendEntries, the leader lowers that follower's nextIndex and tries again. §5.3",
-    leadsTo: ['noService'],
-    needsHarm: true,
-    check: onInput('AppendEntriesReply', (reply, { input, number }, memory) => {
-      if (reply.success) return null;
-      const refused = memory.turns.slice(0, number).flatMap((turn) => {
-        const { dest, body } = turn.input;
-        if (dest !== input.src || body.type !== 'AppendEntries') return [];
-        return acceptsEntries(turn) ? [] : body.prevLogIndex;
-      });
-      const last = refused.at(-1);
-      if (refused.filter((index) => index === last).length < refusalsMax) return null;
-      return `keeps sending prevLogIndex ${last} to ${input.src}, which has refused it ${refusalsMax} times`;
-    }),
-  },
-  {
     rule: majorityRule,
     leadsTo: ['stuckCommit', 'noService'],
     needsHarm: true,
-    check: onInput('HeartbeatTimeout', (_, turn, memory) => {
-      const { id, currentTerm, log } = turn.after;
-      // A leader may put the commit off until its next heartbeat.
-      const { commitIndex } = (memory.nextTurn(turn, 'HeartbeatTimeout') ?? turn).after;
+    check: (turn, memory) => {
+      const { id, role, currentTerm, log, commitIndex } = turn.after;
+      const isConfirmation = memory.inputType === 'AppendEntriesReply' || memory.nodes === 1;
+      if (!isConfirmation || role !== 'leader' || commitIndex >= log.length) return null;
       const holders = memory.holdersOf(id, currentTerm, log.length);
-      const isDue = log.at(-1)?.term === currentTerm && holders.length >= memory.majority;
-      if (!isDue || commitIndex >= log.length) return null;
+      if (log.at(-1)?.term !== currentTerm || holders.length < memory.majority) return null;
+      // A leader may put the commit off until its next heartbeat.
+      const next = memory.nextTurn(turn, 'HeartbeatTimeout');
+      const later = next && memory.nextTurn(next, 'HeartbeatTimeout');
+      if (!later || later.after.commitIndex >= log.length) return null;
       return `has not committed index ${log.length}, which ${joinNames(holders)} have confirmed, although ${majorityText(memory)}`;
-    }),
+    },
   },
   {
     rule: replyRule,

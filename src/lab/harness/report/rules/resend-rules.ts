@@ -1,12 +1,14 @@
-/** The rules by which a leader makes up for lost messages. A new write often hides that a node breaks one. */
+/** The rules by which a leader makes up for lost and refused messages. A new write often hides that a node breaks one. */
 
 import type { AppendEntriesBody } from '../../cluster/protocol.ts';
-import { bringsSnapshot } from '../../cluster/snapshots.ts';
+import { bringsSnapshot, snapshotIndexOf } from '../../cluster/snapshots.ts';
 import type { LabNodeState, LabTurn } from '../../cluster/state.ts';
 import { sharedLength } from '../../judge/entries.ts';
 import { lastNewIndex } from './follower-rules.ts';
-import { onInput, type PaperRule } from './rule.ts';
+import { refusalsMax } from './leader-rules.ts';
+import { onInput, type PaperRule, sentOfType } from './rule.ts';
 import type { RunMemory } from './run-memory.ts';
+import { sendSnapshotRule } from './snapshot-rules.ts';
 
 /** A leader counts as stuck only after this many heartbeats, because a run may end just before it would have acted. */
 const heartbeatsMin = 20;
@@ -28,11 +30,12 @@ function resendRule(
     rule,
     leadsTo: ['noService'],
     needsHarm: true,
-    check: onInput('HeartbeatTimeout', (_, { number, after }, memory) => {
-      const later = memory.turns.slice(number - 1).filter(({ input }) => input.dest === after.id);
+    check: onInput('HeartbeatTimeout', (_, turn, memory) => {
+      const { after } = turn;
+      const later = memory.turnsFrom(turn);
       const heartbeats = later.filter(({ input }) => input.body.type === 'HeartbeatTimeout');
       if (after.role !== 'leader' || heartbeats.length < heartbeatsMin) return null;
-      const sent = later.flatMap((turn) => turn.sent);
+      const sent = later.flatMap((one) => one.sent);
       for (const state of memory.end.filter(({ id, isRunning }) => isRunning && id !== after.id)) {
         const gets = sent.filter(({ dest }) => dest === state.id).map(({ body }) => body);
         const requests = gets.filter((body) => body.type === 'AppendEntries');
@@ -44,7 +47,63 @@ function resendRule(
   };
 }
 
+/** Returns the prevLogIndex that this turn's input refuses, if the node still leads the term of that request. */
+function refusedIndex(turn: LabTurn, memory: RunMemory): number | null {
+  const { input, after } = turn;
+  if (input.body.type !== 'AppendEntriesReply' || input.body.success) return null;
+  const request = memory.senderOf(turn)?.input.body;
+  const isOwn = request?.type === 'AppendEntries' && request.term === after.currentTerm;
+  return isOwn && after.role === 'leader' ? request.prevLogIndex : null;
+}
+
+const goBackRule: PaperRule = {
+  rule: "When a follower refuses AppendEntries, the leader lowers that follower's nextIndex, and sends the entries from there on. §5.3",
+  leadsTo: ['noService'],
+  needsHarm: true,
+  // If the leader does lower nextIndex, the mistake is where it next sends.
+  tracesTo: (turn, memory) => {
+    const { src } = turn.input;
+    const nextIndex = turn.after.nextIndex[src] ?? Number.POSITIVE_INFINITY;
+    if (nextIndex > (refusedIndex(turn, memory) ?? 0)) return false;
+    for (const next of memory.turnsFrom(turn)) {
+      const request = sentOfType(next, 'AppendEntries').find(({ dest }) => dest === src)?.body;
+      if (!request) continue;
+      const violation = `had lowered nextIndex[${src}] to ${nextIndex}, but sent ${src} prevLogIndex ${request.prevLogIndex}`;
+      return { turn: next, violation };
+    }
+    return false;
+  },
+  check: (turn, memory) => {
+    const { src } = turn.input;
+    const refused = refusedIndex(turn, memory);
+    if (refused === null) return null;
+    const goesBack = ({ dest, body }: LabTurn['sent'][number]) =>
+      dest === src &&
+      (body.type === 'AppendEntries' ? body.prevLogIndex < refused : bringsSnapshot(body));
+    const later = memory.turnsFrom(turn);
+    if (later.some(({ sent }) => sent.some(goesBack))) return null;
+    const refusals = later.filter(
+      (one) => one.input.src === src && refusedIndex(one, memory) !== null,
+    );
+    return (
+      refusals.length >= refusalsMax &&
+      `got a refusal of prevLogIndex ${refused} from ${src}, and never sends it an earlier one`
+    );
+  },
+};
+
 export const resendRules: readonly PaperRule[] = [
+  {
+    ...goBackRule,
+    rule: sendSnapshotRule,
+    check: (turn, memory) => {
+      const index = snapshotIndexOf(turn.after);
+      if (index === 0 || refusedIndex(turn, memory) !== index) return null;
+      const violation = goBackRule.check(turn, memory);
+      return violation && `${violation}, nor its snapshot, which ends there`;
+    },
+  },
+  goBackRule,
   resendRule(
     "Any message may be lost. So while a follower's nextIndex is at most the last index of the log, the leader sends it the entries from nextIndex on, with its heartbeats too. §5.3",
     ({ log }, { state, gets, requests }) => {

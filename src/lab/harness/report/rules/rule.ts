@@ -10,6 +10,15 @@ import type { LabNodeState, LabTurn } from '../../cluster/state.ts';
 import type { HarmLink } from './harm-links.ts';
 import type { RunMemory } from './run-memory.ts';
 
+/** A turn, and what its node did wrong in it, as a phrase to follow the node's name. */
+export interface Slip {
+  readonly turn: LabTurn;
+  readonly violation: string;
+}
+
+/** The turn that is to blame, with another phrase if that of the rule's check does not fit it. */
+export type Trace = Pick<Slip, 'turn'> & Partial<Slip>;
+
 export interface PaperRule {
   /** The rule, followed by its section of the paper. */
   readonly rule: `${string} §${string}`;
@@ -17,6 +26,10 @@ export interface PaperRule {
   readonly leadsTo: readonly HarmLink[];
   /** Marks a rule that a correct node may seem to break, such as by putting work off. It causes no warning. */
   readonly needsHarm?: true;
+  /** Marks a rule on what a message says. A node that gets such a message is not blamed for what it then does. */
+  readonly misleads?: true;
+  /** Finds the turn that is to blame, if the mistake only shows in this one. */
+  readonly tracesTo?: (turn: LabTurn, memory: RunMemory) => Trace | undefined | false;
   /** Returns how a node broke the Raft rule, as a phrase to follow the node's name. Falsy if it kept the rule. */
   readonly check: (turn: LabTurn, memory: RunMemory) => string | null | false;
 }

@@ -1,6 +1,6 @@
 /** Context for the rule checks: what the nodes of a run have sent, received and committed so far. */
 
-import { type Candidacy, candidaciesIn, isPlainVoteRequest } from '../../cluster/candidacies.ts';
+import { type Candidacy, candidaciesIn, preVotesIn } from '../../cluster/candidacies.ts';
 import {
   type AppendEntriesBody,
   type InputBody,
@@ -32,6 +32,8 @@ export class RunMemory {
   readonly turns: LabTurn[] = [];
   /** All elections of the run, including those after this turn. */
   readonly candidacies: readonly Candidacy[];
+  /** The turns whose RequestVote is a PreVote. */
+  readonly preVotes: ReadonlySet<LabTurn>;
   readonly hasRestart: boolean;
   /** Each client's command, and the number of the turn in which it arrived. */
   readonly requests = new Map<string, LabCommand & Pick<LabTurn, 'number' | 'before'>>();
@@ -77,18 +79,32 @@ export class RunMemory {
         }
       }
     }
-    this.candidacies = candidaciesIn(this.turns);
+    this.preVotes = preVotesIn(this.turns);
+    this.candidacies = candidaciesIn(this.turns, this.preVotes);
   }
 
-  /** Recognizes a PreVote that is sent as a RequestVote with an extra field, and the reply to one. */
+  /** Returns the turn that sent this turn's input, if a node sent it. */
+  senderOf({ input }: LabTurn): LabTurn | undefined {
+    return this.#origins.get(input.body);
+  }
+
+  /** Returns this turn and the later ones of the same node. */
+  turnsFrom({ number, after }: LabTurn): LabTurn[] {
+    return this.turns.slice(number - 1).filter(({ input }) => input.dest === after.id);
+  }
+
+  /** Returns the last turn of the same node that passes `test`, up to this one. */
+  lastTurn({ number, after }: LabTurn, test: (turn: LabTurn) => boolean): LabTurn | undefined {
+    return this.turns.slice(0, number).findLast((turn) => turn.after.id === after.id && test(turn));
+  }
+
+  /** Recognizes a PreVote that is sent as a RequestVote, and the reply to one. */
   isPreVote(body: InputBody): boolean {
     if (body.type !== 'RequestVote' && body.type !== 'RequestVoteReply') return false;
     const origin = this.#origins.get(body);
     if (!origin) return false;
-    const { input, before, after } = origin;
-    if (body.type === 'RequestVoteReply')
-      return input.body.type !== 'RequestVote' || this.isPreVote(input.body);
-    return before.currentTerm === after.currentTerm && !isPlainVoteRequest(body);
+    if (body.type === 'RequestVote') return this.preVotes.has(origin);
+    return origin.input.body.type !== 'RequestVote' || this.isPreVote(origin.input.body);
   }
 
   inTerm(node: string, term: number): TermMemory {

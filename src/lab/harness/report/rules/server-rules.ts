@@ -22,9 +22,16 @@ function needsUnsavedEntry(turn: LabTurn, memory: RunMemory): boolean {
 
 /** The rule applies only if a restart loses the field, so a node needs no disk in the stages without restarts. */
 function diskRule(field: 'currentTerm' | 'votedFor' | 'log', leadsTo: HarmLink[]): PaperRule {
+  const nameOf = ({ after }: LabTurn) =>
+    field === 'log' ? 'its log' : `${field} (${after[field]})`;
   return {
     rule: 'currentTerm, votedFor and the log are written to disk before a node answers or relies on them. §5.2',
     leadsTo,
+    tracesTo: (turn, memory) => {
+      const changed = memory.lastTurn(turn, ({ before, after }) => before[field] !== after[field]);
+      const violation = `changed ${nameOf(turn)} without persisting it, relied on it afterwards, and is restarted later`;
+      return changed !== turn && changed && { turn: changed, violation };
+    },
     check: (turn, memory) => {
       const { after, sent } = turn;
       const saved = after.disk[field];
@@ -32,8 +39,7 @@ function diskRule(field: 'currentTerm' | 'votedFor' | 'log', leadsTo: HarmLink[]
       const speaks = sent.some(({ body }) => isPaperBody(body) && !memory.isPreVote(body));
       const relies = field === 'log' ? needsUnsavedEntry(turn, memory) : speaks;
       if (!relies || memory.nextTurn(turn, 'Init')?.before[field] !== saved) return null;
-      const what = field === 'log' ? 'its log' : `${field} (${after[field]})`;
-      return `relied on ${what} without persisting it, and is restarted later`;
+      return `relied on ${nameOf(turn)} without persisting it, and is restarted later`;
     },
   };
 }
@@ -64,7 +70,8 @@ export const serverRules: readonly PaperRule[] = [
   },
   {
     rule: "Every request and reply carries its sender's currentTerm, after any update. §5.1",
-    leadsTo: ['twoLeaders', 'wrongCount', 'noLeader'],
+    leadsTo: ['twoLeaders', 'wrongCount', 'noLeader', 'noService'],
+    misleads: true,
     check: ({ sent, after }, memory) => {
       for (const { body } of sent) {
         if (isPaperBody(body) && body.term !== after.currentTerm && !memory.isPreVote(body))

@@ -11,7 +11,7 @@ import type { LabNodeState, LabTurn } from '../../cluster/state.ts';
 import { isSameLabEntry } from '../../judge/entries.ts';
 import { keyText, wrongKeyIn } from '../../judge/snapshot-judge.ts';
 import { refusalsMax } from './leader-rules.ts';
-import { acceptsEntries, onInput, type PaperRule, termInLog } from './rule.ts';
+import { acceptsEntries, onInput, type PaperRule, type Trace, termInLog } from './rule.ts';
 import type { RunMemory } from './run-memory.ts';
 
 /** A leader counts as stuck after it has sent this many snapshots to a follower that has all of their entries. */
@@ -37,6 +37,38 @@ function peerOf(
   const { id, role, snapshot } = after;
   if (role !== 'leader' || !snapshot) return undefined;
   return memory.end.find((peer) => peer.id !== id && peer.isRunning && test(peer, snapshot));
+}
+
+/** Returns a peer that keeps getting the leader's snapshot from this turn on, although it has all of its entries. */
+function needlessReceiver(turn: LabTurn, memory: RunMemory): string | undefined {
+  const isStuck = (id: string) =>
+    sendsSnapshotTo(turn, id) &&
+    memory.turnsFrom(turn).filter((next) => sendsSnapshotTo(next, id)).length >= needlessSendsMax;
+  return peerOf(turn, memory, (one, snapshot) => hasLastEntry(one, snapshot) && isStuck(one.id))
+    ?.id;
+}
+
+/** Follows a needless snapshot to the follower and its reply back, and finds the first of these turns that goes wrong. */
+function whyResent(turn: LabTurn, memory: RunMemory): Trace | false {
+  const [peer, { id }, index] = [
+    needlessReceiver(turn, memory),
+    turn.after,
+    snapshotIndexOf(turn.after),
+  ];
+  const later = memory.turns.slice(turn.number);
+  const got = later.find((one) => memory.senderOf(one) === turn && one.after.id === peer);
+  if (!peer || !got) return false;
+  const reply = got.sent.find(({ dest }) => dest === id)?.body;
+  const has = `has all of ${id}'s snapshot up to index ${index}`;
+  if (!reply) return { turn: got, violation: `${has}, and does not reply to it` };
+  if ('matchIndex' in reply && Number(reply.matchIndex) < index)
+    return { turn: got, violation: `${has}, but replied with matchIndex ${reply.matchIndex}` };
+  const heard = later.find(({ input }) => input.body === reply);
+  if (!heard || (heard.after.nextIndex[peer] ?? 0) > index) return false;
+  return {
+    turn: heard,
+    violation: `got ${peer}'s reply to its snapshot up to index ${index}, but keeps sending that snapshot`,
+  };
 }
 
 export const lateSnapshotRule =
@@ -126,9 +158,39 @@ export const snapshotRules: readonly PaperRule[] = [
     },
   },
   {
+    rule: 'A leader sends its snapshot as it took it, with the index and the term of the last entry that it covers. §7',
+    leadsTo: ['wrongState', 'wrongEntry', 'crash', 'stall'],
+    needsHarm: true,
+    misleads: true,
+    check: ({ sent, after }) => {
+      for (const { dest, body } of sent) {
+        const snapshot = snapshotIn(body);
+        if (snapshot && !hasLastEntry(after, snapshot))
+          return `sent ${dest} a snapshot with lastIncludedIndex ${snapshot.lastIncludedIndex} and lastIncludedTerm ${snapshot.lastIncludedTerm}, but has no such entry in its own log`;
+      }
+      return null;
+    },
+  },
+  {
+    rule: "InstallSnapshot and its reply carry their sender's currentTerm. §7",
+    leadsTo: ['noService', 'noLeader'],
+    needsHarm: true,
+    misleads: true,
+    check: ({ input, sent, after }) => {
+      for (const { dest, body } of sent) {
+        const isReply = bringsSnapshot(input.body) && dest === input.src;
+        const term = (isReply || bringsSnapshot(body)) && 'term' in body && body.term;
+        if (typeof term === 'number' && term !== after.currentTerm)
+          return `is in term ${after.currentTerm}, and sent ${body.type} with term ${term}`;
+      }
+      return null;
+    },
+  },
+  {
     rule: 'A snapshot is a copy. It must not change when the node applies later entries. §7',
     leadsTo: ['wrongState'],
     needsHarm: true,
+    misleads: true,
     check: ({ sent, after }) => {
       for (const { dest, body } of sent) {
         const snapshot = snapshotIn(body);
@@ -168,6 +230,7 @@ export const snapshotRules: readonly PaperRule[] = [
     rule: "The reply to a snapshot confirms only what that snapshot covers, and nothing if the request's term was stale. §7",
     leadsTo: ['wrongCount', 'stall', 'crash'],
     needsHarm: true,
+    misleads: true,
     check: ({ input: { body }, sent, after }) => {
       const snapshot = bringsSnapshot(body) && snapshotIn(body);
       const reply = sent[0]?.body;
@@ -206,7 +269,7 @@ export const snapshotRules: readonly PaperRule[] = [
     rule: sendSnapshotRule,
     leadsTo: ['noService'],
     needsHarm: true,
-    check: (turn, memory) => {
+    check: onInput('HeartbeatTimeout', (_, turn, memory) => {
       // The last turns of a run are too few to tell: it may end just before the next heartbeat.
       const recent = memory.turns.slice(Math.min(turn.number - 1, memory.turns.length / 2));
       const peer = peerOf(
@@ -214,6 +277,7 @@ export const snapshotRules: readonly PaperRule[] = [
         memory,
         (one, snapshot) =>
           !hasLastEntry(one, snapshot) &&
+          (turn.after.nextIndex[one.id] ?? 0) <= snapshot.lastIncludedIndex &&
           // A follower that has confirmed a snapshot without installing it has misled the leader.
           (turn.after.matchIndex[one.id] ?? 0) < snapshot.lastIncludedIndex &&
           !recent.some((next) => sendsSnapshotTo(next, one.id)),
@@ -223,27 +287,16 @@ export const snapshotRules: readonly PaperRule[] = [
       const detail =
         nextIndex === undefined ? '' : `. Its nextIndex for ${peer.id} is ${nextIndex}`;
       return `sends ${peer.id} no InstallSnapshot, although ${peer.id} lacks index ${snapshotIndexOf(turn.after)}, which only the snapshot has${detail}`;
-    },
+    }),
   },
   {
     rule: 'A follower replies to every snapshot, also to one that it ignores. The leader then raises matchIndex and nextIndex, and goes on with the entries after the snapshot. §7',
     leadsTo: ['noService'],
     needsHarm: true,
-    check: (turn, memory) => {
-      const later = memory.turns.slice(turn.number - 1);
-      const isStuck = (id: string) =>
-        later.filter((next) => sendsSnapshotTo(next, id)).length >= needlessSendsMax;
-      const peer = peerOf(
-        turn,
-        memory,
-        (one, snapshot) => hasLastEntry(one, snapshot) && isStuck(one.id),
-      );
-      if (!peer) return null;
-      const replies = later.some(
-        ({ input, sent }) =>
-          input.dest === peer.id && bringsSnapshot(input.body) && sent.length > 0,
-      );
-      return `keeps sending its snapshot to ${peer.id}, which has all of it and ${replies ? 'replies each time' : 'never replies'}`;
-    },
+    tracesTo: whyResent,
+    check: onInput('HeartbeatTimeout', (_, turn, memory) => {
+      const peer = needlessReceiver(turn, memory);
+      return !!peer && `keeps sending its snapshot to ${peer}, which has all of it`;
+    }),
   },
 ];

@@ -12,7 +12,7 @@ import {
 import type { LabTurn } from '../../cluster/state.ts';
 import { firstCopyIndex, labCommandText, labValueText, storeAt } from '../../judge/entries.ts';
 import { keyText } from '../../judge/snapshot-judge.ts';
-import type { PaperRule } from './rule.ts';
+import type { PaperRule, Slip } from './rule.ts';
 import type { RunMemory } from './run-memory.ts';
 import { lateSnapshotRule } from './snapshot-rules.ts';
 import type { WrongValue } from './wrong-value.ts';
@@ -86,16 +86,31 @@ function restoreText(turn: LabTurn): string {
   return `${verb} a snapshot up to index ${snapshotIndexOf(turn.after)}`;
 }
 
+/** Blames the turn that took the restored snapshot, if that has nothing but its keys, and so no record of commands. */
+function takenWithoutRecord(turn: LabTurn, { turns }: RunMemory): Slip | undefined | false {
+  const { snapshot } = turn.after;
+  if (!snapshot) return false;
+  const { lastIncludedIndex: index, lastIncludedTerm: _term, store: _store, ...own } = snapshot;
+  const isEmpty = (value: unknown) => ['null', '[]', '{}'].includes(JSON.stringify(value));
+  if (!Object.values(own).every(isEmpty)) return false;
+  const taken = turns.find((one) => snapshotIndexOf(one.after) === index && !restores(one));
+  const violation = `took a snapshot up to index ${index} that has no record of the commands that it had applied`;
+  return taken && { turn: taken, violation };
+}
+
 export const stateMachineRules: readonly PaperRule[] = [
-  suspicion(
-    'A snapshot includes the record of the commands that were applied, and a node restores that record together with its keys. §8',
-    (turn, wrong) => {
-      const [repeat, covered] = [repeatedWrite(wrong), snapshotIndexOf(turn.after)];
-      if (!restores(turn) || !repeat || repeat.first > covered || repeat.second <= covered)
-        return null;
-      return `${restoreText(turn)}, which covers ${repeat.text}, and later applied that command again`;
-    },
-  ),
+  {
+    tracesTo: takenWithoutRecord,
+    ...suspicion(
+      'A snapshot includes the record of the commands that were applied, and a node restores that record together with its keys. §8',
+      (turn, wrong) => {
+        const [repeat, covered] = [repeatedWrite(wrong), snapshotIndexOf(turn.after)];
+        if (!restores(turn) || !repeat || repeat.first > covered || repeat.second <= covered)
+          return null;
+        return `${restoreText(turn)}, which covers ${repeat.text}, and later applied that command again`;
+      },
+    ),
+  },
   suspicion(
     "A client's command may be in the log twice. Every node remembers the clients whose commands it has applied, and skips a repeat when it applies it. §8",
     ({ before, after }, wrong) => {

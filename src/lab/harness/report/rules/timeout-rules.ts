@@ -18,8 +18,8 @@ const electionsOfCause = 6;
 /** In a narrower range, split votes are so common that the liveness check may give up on an election that would end. */
 const rangeMsMin = 20;
 
-/** Checks the timeouts of the whole run, when the node `id` begins its election number `count`. */
-type TimeoutCheck = (id: string, count: number, memory: RunMemory) => string | false;
+/** Checks the timeouts of the whole run. The phrase has no count of elections, as a report shows only some of them. */
+type TimeoutCheck = (id: string, memory: RunMemory) => string | false;
 
 /** Whether the node has stood often enough, always with one timeout, for that to explain a cluster without a leader. */
 export function reusesTimeout(id: string, { candidacies }: RunMemory): boolean {
@@ -46,7 +46,7 @@ function rulesOf(rule: PaperRule['rule'], check: TimeoutCheck): PaperRule[] {
     const own = memory.candidacies.filter(
       ({ node, number }) => node === id && number <= turn.number,
     );
-    return own.length >= countMin && check(id, own.length, memory);
+    return own.length >= countMin && check(id, memory);
   };
   return [
     { rule, leadsTo: [], check: (turn, memory) => from(electionsSampled, turn, memory) },
@@ -70,23 +70,22 @@ export function isAdvice(rule: string): boolean {
 export const timeoutRules: readonly PaperRule[] = [
   ...rulesOf(
     'A node draws a new random timeout for each election. Otherwise two nodes with nearly the same timeout split the vote again and again, or a node with an old log always stands first. §5.2',
-    (id, count, { candidacies }) => {
+    (id, { candidacies }) => {
       const timeoutMs = fixedTimeoutOf(candidacies, id);
       return (
-        timeoutMs !== null &&
-        `has begun ${count} elections, all with the same timeout of ${timeoutMs} ms`
+        timeoutMs !== null && `has the same timeout of ${timeoutMs} ms in each of its elections`
       );
     },
   ),
   ...rulesOf(
     `Election timeouts are spread widely, such as from 150 to 300 ms, so that one node usually wins before another stands. A range of less than ${rangeMsMin} ms is too narrow, and may fail the check by chance. §5.2`,
-    (id, count, { candidacies }) => {
+    (id, { candidacies }) => {
       // Each node may have a narrow range of its own, so the other candidates count too.
       const [shortest, longest] = timeoutRangeOf(candidacies);
       return (
         longest - shortest < rangeMsMin &&
         candidacies.some(({ node }) => node !== id) &&
-        `has begun ${count} elections, and the timeouts of all candidates were between ${shortest} and ${longest} ms`
+        `and all other candidates have timeouts between ${shortest} and ${longest} ms in each of their elections`
       );
     },
   ),
