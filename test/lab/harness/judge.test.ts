@@ -166,7 +166,7 @@ test("the grader's failure report describes each step, and escapes control chara
     '     n2 | cut \\x1b[2J',
   ]);
   assert.match(
-    lines.slice(-5).join('\n'),
+    lines.slice(-6).join('\n'),
     /^Broken: Leader Completeness .*\n {2}n2 leads term 2 without SET x 1 .*\nLikely cause, in step 5: n2 removed /,
   );
 });

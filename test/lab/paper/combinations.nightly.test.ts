@@ -3,8 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { labStages } from '../../../src/lab/harness/index.ts';
-import { CountedNodes, scriptedFailure, searchStage } from '../harness/counted-nodes.ts';
+import { CountedNodes, searchStage } from '../harness/counted-nodes.ts';
 import { assertPassesCleanly } from '../harness/search-checks.ts';
+import { expectedVerdict, judgedFailure } from './causes.ts';
 import { designs } from './designs.ts';
 import { starterNode } from './starter-node.ts';
 import { variants } from './variants.ts';
@@ -18,6 +19,7 @@ const harmless: Record<string, Record<string, string>> = {
     'heartbeat-skips-previous-entry-check': alwaysMatches,
     'heartbeat-rejection-not-sent': alwaysMatches,
     'rejected-heartbeat-ignored': alwaysMatches,
+    'append-has-last-log-term': "A leader's last entry is always of its own term.",
     'follower-commits-only-current-term':
       "Once the no-op is committed, the leader's commitIndex is always at an entry of its own term.",
     'entries-sent-only-if-one-is-of-current-term':
@@ -26,6 +28,10 @@ const harmless: Record<string, Record<string, string>> = {
   'one entry per message': {
     'one-entry-committed-per-rise-of-match-index':
       "Each reply confirms at most one more entry of the leader's term.",
+  },
+  pipelining: {
+    'reply-reports-previous-index':
+      'The next request begins after all that was sent, so the reply to it confirms those entries.',
   },
   'backing off by term': {
     'next-index-raised-when-sending':
@@ -41,13 +47,18 @@ for (const [design, edits] of Object.entries(designs)) {
     for (const stage of labStages) assertPassesCleanly(NodeClass, stage);
   });
 
-  test(`every seed fails each mistake that is still harmful with ${design}`, async () => {
+  test(`every seed fails each mistake that is still harmful with ${design}, and the cause names its node and handler`, async () => {
     const missed: string[] = [];
-    for (const { name, edits: mistake } of harmful) {
-      const NodeClass = await starterNode(name, [...mistake, ...edits]);
-      if (!scriptedFailure(NodeClass, labStages)) missed.push(name);
+    const verdicts: Record<string, string> = {};
+    const expected: Record<string, string> = {};
+    for (const variant of harmful) {
+      const { name } = variant;
+      const found = await judgedFailure(variant, edits);
+      if (!found) missed.push(name);
+      else [verdicts[name], expected[name]] = [found.verdict, expectedVerdict(name, design)];
     }
     assert.deepEqual(missed.sort(), Object.keys(harmless[design] ?? {}).sort());
+    assert.deepEqual(verdicts, expected);
   });
 
   for (const { name, edits: mistake } of harmful.filter(({ name }) => harmless[design]?.[name])) {

@@ -6,7 +6,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { assertPresent } from '../../../src/core/base/index.ts';
-import type { LabFailure, LabInput, LabTurn, StepRecord } from '../../../src/lab/harness/index.ts';
+import type { LabInput, LabTurn, StepRecord } from '../../../src/lab/harness/index.ts';
 import type { Edit } from './rule.ts';
 import {
   newState,
@@ -59,17 +59,4 @@ export async function mistakenTurns(
         fields.some((name) => !isDeepStrictEqual(state.node[name], twin.node[name]))
       );
     });
-}
-
-/** A cause is right if the mistake took effect in the step, on the node and in the handler that it names. */
-export function verdictOnCause(
-  { records, cause }: Pick<LabFailure, 'records' | 'cause'>,
-  mistaken: readonly LabTurn[],
-): 'right' | 'wrong' | 'none' {
-  if (!cause) return 'none';
-  const isNamed = (turn: LabTurn) =>
-    turn.input.dest === cause.node &&
-    turn.input.body.type === cause.handler &&
-    records[cause.step]?.turns.includes(turn);
-  return mistaken.some(isNamed) ? 'right' : 'wrong';
 }

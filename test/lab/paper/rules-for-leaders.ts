@@ -132,6 +132,15 @@ export const leaderRules: readonly PaperRule[] = [
         ),
         before('const stepBack', 'if (!reply.success) return;'),
       ),
+      harmful(
+        'next-index-not-used',
+        within(
+          'const prevLogIndex = this.nextIndex[peer] - 1;',
+          'this.nextIndex[peer]',
+          'Math.max(this.nextIndex[peer], this.lastLogIndex)',
+        ),
+        remove('else this.sendEntries(from);'),
+      ),
       harmful('rejection-ignored', before('const stepBack', 'if (!reply.success) return;')),
       harmless(
         'retry-waits-for-heartbeat',

@@ -83,6 +83,17 @@ export const serverRules: readonly PaperRule[] = [
         termIgnoredIn('onAppendEntriesReply', 'reply'),
       ),
       harmful('vote-kept-in-later-term', within(stepDown, 'this.votedFor = null;', '')),
+      harmless(
+        'deposed-leader-keeps-vote',
+        'The node refuses the candidates of one term, which costs at most one more election.',
+        [
+          'onAppendEntriesReply(from, reply) {\n    this.observeTerm(reply.term);',
+          `onAppendEntriesReply(from, reply) {
+            const isDeposed = this.role === 'leader' && reply.term > this.currentTerm;
+            this.observeTerm(reply.term);
+            if (isDeposed) this.votedFor = this.id;`,
+        ],
+      ),
       harmful('leader-stays-in-later-term', within(stepDown, becomeFollower, '')),
       harmful('equal-term-treated-as-later', [
         'if (term <= this.currentTerm) return;',

@@ -111,7 +111,7 @@ export function departuresOf(records: readonly StepRecord[]): LikelyCause[] {
 function firstLike(departure: Departure, earlier: readonly Departure[]): Departure {
   const isLike = ({ rule, turn }: Departure) =>
     rule === departure.rule && turn.input.body.type === departure.turn.input.body.type;
-  return (!departure.rule.needsHarm && earlier.find(isLike)) || departure;
+  return (!departure.rule.tracesTo && earlier.find(isLike)) || departure;
 }
 
 /**
@@ -123,19 +123,22 @@ export function likelyCause(records: readonly StepRecord[], harm: Harm): LikelyC
   const memory = new RunMemory(untilHarm, lastWrongValueIn(untilHarm));
   if (hasRenamedMessages(memory)) return null;
   const links = harmLinks(untilHarm, harm);
+  const isStall = harm.guarantee === 'progress';
   const check = new RuleCheck(memory, paperRules);
-  const earlier: Departure[] = [];
+  const firm: Departure[] = [];
+  let found: { readonly shown: Departure; readonly made: Departure } | undefined;
   for (const turn of memory.turns) {
-    const isLinked = ({ leadsTo }: PaperRule) => leadsTo.some((to) => links[to](turn));
-    const broken = check.take(turn, isLinked);
-    const linked = broken.find(({ rule }) => isLinked(rule));
-    if (!check.misleaderOf(turn)) earlier.push(...broken.filter(({ rule }) => !rule.tracesTo));
-    if (!linked) continue;
-    const made = { ...linked, ...linked.rule.tracesTo?.(turn, memory) };
-    for (const next of memory.turns.slice(turn.number, made.turn.number))
-      check.take(next, () => false);
-    const root = check.misleaderOf(turn) ?? check.misleaderOf(made.turn) ?? made;
-    return causeOf(records, harm.guarantee === 'progress' ? firstLike(root, earlier) : root);
+    // One mistake makes many rules seem broken in a stall, so one that is broken for sure goes before an earlier one.
+    const isOpen = (rule: PaperRule) =>
+      !found || (isStall && !!found.shown.rule.needsHarm && !rule.needsHarm);
+    const matters = (rule: PaperRule) => isOpen(rule) && rule.leadsTo.some((to) => links[to](turn));
+    const broken = check.take(turn, matters);
+    if (!check.misleaderOf(turn)) firm.push(...broken.filter(({ rule }) => !rule.needsHarm));
+    const shown = broken.find(({ rule }) => matters(rule));
+    if (shown) found = { shown, made: { ...shown, ...shown.rule.tracesTo?.(turn, memory) } };
   }
-  return null;
+  if (!found) return null;
+  const { shown, made } = found;
+  const root = check.misleaderOf(shown.turn) ?? check.misleaderOf(made.turn) ?? made;
+  return causeOf(records, isStall ? firstLike(root, firm) : root);
 }

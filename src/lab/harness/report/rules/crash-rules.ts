@@ -4,7 +4,7 @@
  */
 
 import { bringsSnapshot, snapshotIn, snapshotIndexOf } from '../../cluster/snapshots.ts';
-import { consistencyRule } from './follower-rules.ts';
+import { commitRule, consistencyRule, lastNewIndex } from './follower-rules.ts';
 import { nextIndexRule } from './leader-rules.ts';
 import type { PaperRule } from './rule.ts';
 import { coveredEntriesRule, lateSnapshotRule, sendSnapshotRule } from './snapshot-rules.ts';
@@ -45,6 +45,13 @@ export const crashRules: readonly PaperRule[] = [
       body.type === 'AppendEntries' &&
       body.prevLogIndex < snapshotIndexOf(before) &&
       `failed on AppendEntries with prevLogIndex ${body.prevLogIndex}, which its snapshot up to index ${snapshotIndexOf(before)} covers`,
+  ),
+  crashRule(
+    commitRule,
+    ({ input: { body }, before }) =>
+      body.type === 'AppendEntries' &&
+      body.leaderCommit > Math.max(lastNewIndex(body), before.log.length) &&
+      `failed on AppendEntries with leaderCommit ${body.leaderCommit}, which is beyond its log and the request's entries`,
   ),
   crashRule(lateSnapshotRule, ({ input: { body }, before }) => {
     const index = bringsSnapshot(body) && snapshotIn(body)?.lastIncludedIndex;

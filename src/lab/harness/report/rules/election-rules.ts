@@ -17,6 +17,9 @@ import {
 import type { RunMemory } from './run-memory.ts';
 import { reusesTimeout } from './timeout-rules.ts';
 
+/** A node counts as stuck after it has sent this many more PreVotes without an election. */
+const vainPollsMin = 3;
+
 function isBehind({ lastLogIndex, lastLogTerm }: RequestVoteBody, voter: LabNodeState): boolean {
   const ownTerm = termInLog(voter, voter.log.length) ?? 0;
   return lastLogTerm < ownTerm || (lastLogTerm === ownTerm && lastLogIndex < voter.log.length);
@@ -222,7 +225,10 @@ export const electionRules: readonly PaperRule[] = [
     needsHarm: true,
     check: (turn, memory) => {
       const poll = grantedPoll(turn, memory);
-      if (!poll || memory.turnsFrom(turn).some(beginsElection)) return null;
+      const later = poll ? memory.turnsFrom(turn) : [];
+      // The run may end before the node has acted, or a leader may turn up.
+      if (!poll || later.some(beginsElection)) return null;
+      if (later.filter((one) => memory.preVotes.has(one)).length < vainPollsMin) return null;
       const grants = memory
         .turnsFrom(poll)
         .filter((one) => one.number <= turn.number && grantedPoll(one, memory) === poll);

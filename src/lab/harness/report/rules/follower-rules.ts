@@ -73,7 +73,7 @@ export const consistencyRule =
 const matchIndexRule =
   'A reply confirms only what the request has shown to match: matchIndex is prevLogIndex plus the number of entries that arrived. §5.3';
 
-const commitRule =
+export const commitRule =
   'If leaderCommit is above commitIndex, a follower sets commitIndex to leaderCommit or the index of the last entry in the request, whichever is less. §5.3';
 
 export const followerRules: readonly PaperRule[] = [
@@ -107,7 +107,7 @@ export const followerRules: readonly PaperRule[] = [
   },
   {
     rule: 'A follower removes entries only from the first one that conflicts with a new entry: same index, other term. A request may be older than the rest of its log. §5.3',
-    leadsTo: ['wrongEntry'],
+    leadsTo: ['wrongEntry', 'unrepairedLog'],
     check: onInput('AppendEntries', (request, turn) => {
       const index = needlessLoss(request, turn);
       if (index === null) return null;
@@ -195,7 +195,10 @@ export const followerRules: readonly PaperRule[] = [
     rule: acceptRule,
     leadsTo: ['stuckLog', 'noService'],
     misleads: true,
-    check: onInput('AppendEntries', (request, turn) => request.entries.length > 0 && needlessRefusal(request, turn)),
+    check: onInput(
+      'AppendEntries',
+      (request, turn) => request.entries.length > 0 && needlessRefusal(request, turn),
+    ),
   },
   {
     rule: acceptRule,
@@ -205,7 +208,8 @@ export const followerRules: readonly PaperRule[] = [
     misleads: true,
     check: onInput(
       'AppendEntries',
-      (request, turn) => sentOfType(turn, 'AppendEntriesReply').length > 0 && needlessRefusal(request, turn),
+      (request, turn) =>
+        sentOfType(turn, 'AppendEntriesReply').length > 0 && needlessRefusal(request, turn),
     ),
   },
   {

@@ -126,6 +126,11 @@ function stallLinks(turns: readonly LabTurn[] | null, end: LabMoment) {
     noService: (turn: LabTurn) => isLed && isLate(turn),
     divergedLog: (turn: LabTurn) =>
       isLed && sharedLength(endOf(turn).log, leader?.log ?? []) < endOf(turn).log.length,
+    /** The node had more of the leader's log before this turn than it has in the end. */
+    unrepairedLog: (turn: LabTurn) =>
+      isLed &&
+      sharedLength(endOf(turn).log, leader?.log ?? []) <
+        sharedLength(turn.before.log, leader?.log ?? []),
     stuckLog: stuck('log'),
     stuckCommit: stuck('commitIndex'),
     stuckApply: stuck('lastApplied'),

@@ -74,7 +74,7 @@ export const leaderRules: readonly PaperRule[] = [
     },
   },
   {
-    rule: 'Only a leader sends AppendEntries: its id, its entries from nextIndex on, with the index and the term of the entry just before them, and its commitIndex. §5.3',
+    rule: 'Only a leader sends AppendEntries: its entries from nextIndex on, with the index and the term of the entry just before them, and its commitIndex. §5.3',
     leadsTo: ['wrongEntry', 'wrongRequest', 'crash', 'noService', 'failingNode'],
     misleads: true,
     check: (turn) => {
@@ -83,7 +83,6 @@ export const leaderRules: readonly PaperRule[] = [
         const { prevLogIndex, prevLogTerm, entries, leaderCommit } = body;
         const hasLed = before.role === 'leader' && before.currentTerm === body.term;
         if (after.role !== 'leader' && !hasLed) return `sent AppendEntries as a ${after.role}`;
-        if (body.leaderId !== after.id) return `sent ${dest} leaderId ${body.leaderId}`;
         if (termInLog(after, prevLogIndex) !== prevLogTerm)
           return `sent ${dest} prevLogIndex ${prevLogIndex} and prevLogTerm ${prevLogTerm}, but has no such entry in its own log`;
         if (!entries.every((entry, at) => isSameLabEntry(entry, after.log[prevLogIndex + at])))
@@ -92,6 +91,16 @@ export const leaderRules: readonly PaperRule[] = [
           return `sent ${dest} leaderCommit ${leaderCommit}, but its commitIndex is ${after.commitIndex}`;
       }
       return null;
+    },
+  },
+  {
+    rule: "AppendEntries carries the leader's own id, so that followers can redirect clients. §5.1",
+    leadsTo: [],
+    check: (turn) => {
+      const wrong = sentOfType(turn, 'AppendEntries').find(
+        ({ body }) => body.leaderId !== turn.after.id,
+      );
+      return !!wrong && `sent ${wrong.dest} leaderId ${wrong.body.leaderId}`;
     },
   },
   {

@@ -127,6 +127,11 @@ export const serverRules: readonly PaperRule[] = [
     rule: 'While commitIndex is above lastApplied, a node applies the next entry. §5.3',
     leadsTo: ['stuckApply', 'noService'],
     needsHarm: true,
+    tracesTo: (turn, memory) => {
+      const { commitIndex } = turn.before;
+      const commit = memory.lastTurn(turn, ({ before }) => before.commitIndex < commitIndex);
+      return commit && { turn: commit };
+    },
     check: (turn, memory) => {
       const { commitIndex } = turn.before;
       if (turn.after.lastApplied >= commitIndex) return null;
