@@ -126,6 +126,25 @@ const departures: Record<string, Scenario> = {
   'n1 began an election without leaving term 0': [
     stand({ reports: { currentTerm: 0 }, sends: { term: 0 } }),
   ],
+  'n2 began an election without leaving term 0': [
+    slipping(timeoutAt('n2'), { reports: { currentTerm: 0 }, sends: { term: 0, own: true } }),
+  ],
+  'n3 began an election without leaving term 0': [
+    slipping(timeoutAt('n3'), {
+      reports: { currentTerm: 0, votedFor: null },
+      sends: { term: 0, own: true },
+    }),
+    request('n3', 'n2'),
+  ],
+  'n1 sent RequestVote with candidateId n2': [
+    stand({ sends: { candidateId: 'n2' } }),
+    request('n1', 'n2'),
+  ],
+  'n1 moved to term 2, but kept its vote for n1 from term 1': [
+    ...replaced,
+    append('n1', 'n3'),
+    confirm('n3', 'n1', { reports: { votedFor: 'n1' } }),
+  ],
   'n1 asked for votes as a follower': [stand({ reports: { role: 'follower' } })],
   'n1 asked for votes without voting for itself': [stand({ reports: { votedFor: null } })],
   'n1 sent lastLogIndex 1 and lastLogTerm 0, but its log is empty': [
@@ -265,6 +284,13 @@ const departures: Record<string, Scenario> = {
     ...logged,
     beat({ sends: { prevLogTerm: 1 } }),
   ],
+  // The follower trusts that index 0 matches, and is not blamed for that.
+  'n1 sent n2 prevLogIndex 0 and prevLogTerm 7, but has no such entry in its own log': [
+    ...elected,
+    slipping(setAt('n1', '1'), { sends: { prevLogTerm: 7 } }),
+    append('n1', 'n2', { sees: { prevLogTerm: 0 } }),
+  ],
+  'n1 sent n2 leaderId n3': [...elected, beat({ sends: { leaderId: 'n3' } })],
   'n1 sent n2 entries that are not those after prevLogIndex 1 in its own log': [
     ...written,
     beat({ sends: { entries: [entryOf(1)] } }),

@@ -114,6 +114,38 @@ test('a node that waits for the real clock is told that the lab simulates time',
   assert.match(failure?.cause?.rule ?? '', /real clock/);
 });
 
+test('a cause of a stall names the first step with the mistake, and no term from the middle of the run', () => {
+  class AsksForNextTerm extends PaperRaft {
+    override send(...[dest, body]: Parameters<PaperRaft['send']>): void {
+      super.send(
+        dest,
+        body.type === 'RequestVote' ? { ...body, term: this.currentTerm + 1 } : body,
+      );
+    }
+  }
+  const { records, harms } = runSteps(
+    [timeoutAt('n2'), { type: 'calm', goal: 'leader' }],
+    AsksForNextTerm,
+  );
+  const cause = harms[0] && likelyCause(records, harms[0]);
+  assert.deepEqual(
+    [cause?.step, cause?.handler, cause?.text],
+    [1, 'ElectionTimeout', 'n2 is in term 1, and sent RequestVote with term 2.'],
+  );
+});
+
+test('a node that only asks for votes, and gets no answer, is told that it stays in its term', () => {
+  class OnlyAsks extends PaperRaft {
+    override onElectionTimeout(): void {
+      const request = { term: 0, candidateId: this.id, lastLogIndex: 0, lastLogTerm: 0 };
+      for (const peer of this.peers) this.send(peer, { type: 'RequestVote', ...request });
+    }
+    override onRequestVote(): void {}
+  }
+  const { records, harms } = runSteps([{ type: 'calm', goal: 'leader' }], OnlyAsks);
+  assert.match((harms[0] && likelyCause(records, harms[0])?.text) ?? '', /never leaves term 0/);
+});
+
 const skipped = 'this does not apply now, and is skipped.';
 const burst = (count: number): LabStep => ({
   type: 'set',

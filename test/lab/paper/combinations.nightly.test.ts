@@ -41,7 +41,7 @@ const harmless: Record<string, Record<string, string>> = {
 
 const harmful = variants.filter((variant) => !variant.harmless);
 
-for (const [design, edits] of Object.entries(designs)) {
+for (const [design, edits] of Object.entries({ 'Figure 2 alone': [], ...designs })) {
   test(`a correct node with ${design} passes without a warning`, async () => {
     const NodeClass = await starterNode('design', edits);
     for (const stage of labStages) assertPassesCleanly(NodeClass, stage);

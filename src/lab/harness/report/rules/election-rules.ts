@@ -213,6 +213,7 @@ export const electionRules: readonly PaperRule[] = [
       const { input, before } = turn;
       const { src, body } = input;
       if (body.type !== 'RequestVote' || memory.inputType !== 'PreVote') return null;
+      if (sentOfType(turn, 'RequestVoteReply').length === 0) return null;
       const term = memory.senderOf(turn)?.after.currentTerm ?? 0;
       if (memory.withLeader.has(before.id) || term < before.currentTerm) return null;
       if (isBehind(body, before) || memory.turnsFrom(turn).some(grantsVote)) return null;

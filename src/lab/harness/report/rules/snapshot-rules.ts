@@ -217,6 +217,7 @@ export const snapshotRules: readonly PaperRule[] = [
     rule: "A follower installs its leader's snapshot if that covers entries which it lacks, however long its own log is. §7",
     leadsTo: ['stall'],
     needsHarm: true,
+    misleads: true,
     check: ({ input: { src, body }, after }, { end }) => {
       const snapshot = bringsSnapshot(body) && snapshotIn(body);
       const last = end.find(({ id }) => id === after.id);
