@@ -63,5 +63,7 @@ const hiddenByPreVote = [
 
 export function expectedVerdict(mistake: string, design = ''): Verdict {
   if (design === 'PreVote' && hiddenByPreVote.includes(mistake)) return 'none';
+  // In this design, one handler both begins an election and counts its votes.
+  if (design === 'PreVote in RequestVote' && mistake === 'own-vote-not-counted') return 'right';
   return mistake in lookAlikes ? 'wrong' : 'right';
 }

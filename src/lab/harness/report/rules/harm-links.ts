@@ -116,6 +116,7 @@ function stallLinks(turns: readonly LabTurn[] | null, end: LabMoment) {
     ({ input, sent }) => input.body.type === 'ElectionTimeout' && sent[0],
   );
   const endOf = ({ after }: LabTurn) => end.nodes.find(({ id }) => id === after.id) ?? after;
+  const diverges = ({ log }: LabNodeState) => sharedLength(log, leader?.log ?? []) < log.length;
   const stuck = (field: 'log' | 'commitIndex' | 'lastApplied') => (turn: LabTurn) =>
     isLed && !isLate(turn) && endOf(turn).isRunning && endOf(turn)[field] === turn.after[field];
   return {
@@ -124,8 +125,16 @@ function stallLinks(turns: readonly LabTurn[] | null, end: LabMoment) {
     noCampaign: (turn: LabTurn) =>
       !isLed && late.includes(turn) && !campaigns.some((own) => isParty(turn.after, own)),
     noService: (turn: LabTurn) => isLed && isLate(turn),
-    divergedLog: (turn: LabTurn) =>
-      isLed && sharedLength(endOf(turn).log, leader?.log ?? []) < endOf(turn).log.length,
+    divergedLog: (turn: LabTurn) => isLed && diverges(endOf(turn)),
+    /** The node sent entries to one whose log differs from the leader's in the end. */
+    spoiledLog: ({ sent }: LabTurn) =>
+      isLed &&
+      sent.some(
+        ({ dest, body }) =>
+          body.type === 'AppendEntries' &&
+          body.entries.length > 0 &&
+          end.nodes.some((node) => node.id === dest && diverges(node)),
+      ),
     /** The node had more of the leader's log before this turn than it has in the end. */
     unrepairedLog: (turn: LabTurn) =>
       isLed &&

@@ -75,7 +75,7 @@ export const leaderRules: readonly PaperRule[] = [
   },
   {
     rule: 'Only a leader sends AppendEntries: its entries from nextIndex on, with the index and the term of the entry just before them, and its commitIndex. §5.3',
-    leadsTo: ['wrongEntry', 'wrongRequest', 'crash', 'noService', 'failingNode'],
+    leadsTo: ['wrongEntry', 'wrongRequest', 'crash', 'noService', 'failingNode', 'spoiledLog'],
     misleads: true,
     check: (turn) => {
       const { before, after } = turn;
