@@ -206,7 +206,7 @@ test('a harmless departure is reported once, with its shortest example, and fail
 test('a warning about the election timeouts does not fail a strict check', async (t) => {
   const Narrow = await starterNode('narrow', [timeoutOf('150 + 15 * this.random')]);
   const { failure, departures } = await graderOf(t)(Narrow, { stages: ['election'], strict: true });
-  assert.match(departures[0]?.text ?? '', /timeouts of all candidates were between/);
+  assert.match(departures[0]?.text ?? '', /all other candidates have timeouts between/);
   assert.equal(failure, null);
 });
 

@@ -15,7 +15,7 @@ import { starterNode } from './starter-node.ts';
 type Verdict = 'right' | 'wrong' | 'none';
 
 /** A cause is right if the mistake took effect in the step, on the node and in the handler that it names. */
-export function verdictOnCause(
+function verdictOnCause(
   { records, cause }: Pick<LabFailure, 'records' | 'cause'>,
   mistaken: readonly LabTurn[],
 ): Verdict {

@@ -138,13 +138,13 @@ const shortcuts = subclass(`
     if (!isCommitted) super.storeEntries(prevLogIndex, entries);
   }`);
 
-export const ownFields = subclass(`
+const ownFields = subclass(`
   send(dest, body) {
     super.send(dest, body.type === 'ClientReply' ? body : { ...body, sender: this.id, isUrgent: true });
   }`);
 
 /** The poll names the term that the node would stand in, as in etcd. */
-export const preVoteInRequestVote = subclass(`
+const preVoteInRequestVote = subclass(`
   preVotes = null;
   onElectionTimeout() {
     this.preVotes = new Set([this.id]);
