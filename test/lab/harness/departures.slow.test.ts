@@ -207,5 +207,8 @@ test('a failure report shows what the node wrote to stderr while handling the in
     }
   }
   const lines = failureLines(failureOf([{ type: 'calm', goal: 'leader' }], WritesToStderr));
-  assert.match(lines.slice(-3).join('\n'), /^Likely cause.*\n +n\d \| [23] votes\n +The rule/);
+  assert.match(
+    lines.slice(-4).join('\n'),
+    /^Likely cause.*\n +n\d \| [23] votes\n +The rule.*\n +Look at how n\d handles RequestVoteReply\.$/,
+  );
 });

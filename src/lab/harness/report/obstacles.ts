@@ -167,12 +167,12 @@ const logObstacles: readonly Obstacle[] = [
 export function obstacleIn(records: readonly StepRecord[], testsLogs: boolean): LikelyCause | null {
   const obstacles = testsLogs ? [...electionObstacles, ...logObstacles] : electionObstacles;
   const arrivals = new Arrivals(records);
-  for (const [step, { turns, message, after }] of records.entries()) {
+  for (const { turns, message, after } of records) {
     for (const turn of turns) {
       arrivals.record(turn, message);
       for (const obstacle of obstacles) {
-        const text = obstacle.check(turn, arrivals, after.nodes.length);
-        if (text) return causeOf(turn, step, obstacle, text);
+        const violation = obstacle.check(turn, arrivals, after.nodes.length);
+        if (violation) return causeOf(records, { turn, rule: obstacle, violation });
       }
     }
   }
