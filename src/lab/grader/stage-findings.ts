@@ -21,7 +21,7 @@ export class StageFindings {
   constructor(stage: LabStage, isStarter: boolean) {
     this.reach = new StageReach(stage);
     this.departures = new StageDepartures(isStarter);
-    this.#obstacles = new StageDepartures(isStarter, 'The lab cannot test this node');
+    this.#obstacles = new StageDepartures(isStarter, 'No pass');
     this.#stage = stage;
   }
 
@@ -41,7 +41,8 @@ export class StageFindings {
   /** Says why the trials have not tested the node. Returns null if they have. */
   refusal(start: LabTrace): LabFailureReport | null {
     const [obstacle] = this.#obstacles.besides([]);
-    if (obstacle) return reportOfDeparture(obstacle, 'a mistake could hide behind this');
+    if (obstacle)
+      return reportOfDeparture(obstacle, 'the lab passes no node that breaks this rule');
     return this.needsMoreTrials ? reportOfLines(this.reach.shortfallLines, start) : null;
   }
 }

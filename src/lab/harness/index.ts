@@ -41,7 +41,7 @@ export {
   warningLines,
 } from './report/failure-lines.ts';
 export { departuresOf, likelyCause } from './report/likely-cause.ts';
-export { obstacleIn } from './report/obstacles.ts';
+export { obstacleIn } from './report/obstacles/find-obstacle.ts';
 export { type LabReach, reachLine, StageReach } from './report/reach.ts';
 export { isAdvice } from './report/rules/timeout-rules.ts';
 export { type EntriesText, labMessageText, stepSentences } from './report/step-sentence.ts';

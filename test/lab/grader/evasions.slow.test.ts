@@ -53,7 +53,7 @@ test('a node that renames a message fails, with the shortest example and without
   assert.equal(failure?.guarantee, 'program');
   assert.match(
     failure.lines.join('\n'),
-    /^The lab cannot test this node: n\d uses MyRequestVote in place of RequestVote\.\n {2}The step: .*They must have these names.*a mistake could hide behind this\.$/s,
+    /^No pass: n\d uses MyRequestVote in place of RequestVote\.\n {2}The step: .*They must have these names.*passes no node that breaks this rule\.$/s,
   );
   assert.deepEqual([failure.trace.steps.length, departures], [2, []]);
 });

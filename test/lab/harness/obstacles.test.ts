@@ -1,12 +1,16 @@
-/** Each evasion is tried on a correct node, so that only the evasion can keep it from passing. */
+/** Tests what keeps a harmless run from counting. Each evasion is tried on a correct node, so that only it can be the obstacle. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
+  type LabCommand,
+  type LabNodeClass,
   type LabStage,
+  type LabStep,
   obstacleIn,
   PaperRaft,
   powersOfStage,
+  raftWithout,
   scriptedTrialsOf,
 } from '../../../src/lab/harness/index.ts';
 import { NoOpRaft } from './correct-variants.ts';
@@ -20,6 +24,7 @@ import {
   renaming,
   renamingBehindDecoy,
 } from './evasions.ts';
+import { electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.ts';
 
 /** Returns the obstacles in the scripted trials, which every seed runs. */
 function obstaclesOf(NodeClass: AnyNodeClass, stage: LabStage): string {
@@ -133,4 +138,56 @@ test('fields of its own in every message are no obstacle', () => {
 test('the stage election does not require a no-op to be replicated as in Figure 2', () => {
   const NodeClass = evading(NoOpRaft, masking('AppendEntriesReply', { matchIndex: 0 }));
   assert.equal(obstaclesOf(NodeClass, 'election'), '');
+});
+
+class ReadsAtOnce extends PaperRaft {
+  override onClientRequest(command: LabCommand): void {
+    if (command.op === 'set') super.onClientRequest(command);
+    else this.send(command.client, { type: 'ClientReply', ok: true, value: null });
+  }
+}
+
+const logged = [...electWith('n1', 'n2'), setAt('n1', '1')];
+/** n1 is elected again in the term that `timeouts` gives, and copies its entry of term 1 to n2. */
+const copiesOldEntry = (...timeouts: LabStep[]) => [
+  ...logged,
+  { type: 'restart', node: 'n1' } as const,
+  ...timeouts,
+  ...electWith('n1', 'n2'),
+  ...[sendAppend('n1', 'n2'), sendAppend('n1', 'n2')],
+];
+
+const unsafeSteps: readonly (readonly [string, LabNodeClass, LabStep[], RegExp])[] = [
+  [
+    'a vote for an older log',
+    raftWithout['vote-restriction'],
+    [...logged, timeoutAt('n3'), ...electWith('n3', 'n1')],
+    /^n3 won term 2 only with the vote of n1, whose log was more up to date/,
+  ],
+  [
+    'a commit by the copies of an old entry',
+    raftWithout['own-term-commit'],
+    copiesOldEntry(timeoutAt('n1')),
+    /^n1 committed index 1 in term 3, although no entry of that term/,
+  ],
+  [
+    'a read that asks nobody',
+    ReadsAtOnce,
+    [...electWith('n1', 'n2'), { type: 'get', node: 'n1', key: 'x' }],
+    /^n1 answered GET x with ok before it had word from a majority/,
+  ],
+];
+
+for (const [name, NodeClass, steps, text] of unsafeSteps) {
+  test(`${name} is an obstacle before it has done harm`, () => {
+    const { harms, records } = runSteps(steps, NodeClass);
+    assert.deepEqual(harms, []);
+    assert.match(obstacleIn(records, true)?.text ?? '', text);
+    assert.equal(obstacleIn(runSteps(steps).records, true), null);
+  });
+}
+
+test('counting the copies of an entry is safe if no term lies between its own and the present one', () => {
+  const { moment, records } = runSteps(copiesOldEntry(), raftWithout['own-term-commit']);
+  assert.deepEqual([moment.nodes[0]?.commitIndex, obstacleIn(records, true)], [1, null]);
 });

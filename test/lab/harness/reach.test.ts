@@ -43,7 +43,7 @@ test('the grader counts events such as elections and log repairs, and says which
     elections: 2,
     writes: 1,
     repairedLogs: 1,
-    commitsAcrossTerms: 1,
+    commitsAcrossTerms: 0,
     restarts: 1,
     reads: 1,
     retries: 0,
@@ -52,6 +52,32 @@ test('the grader counts events such as elections and log repairs, and says which
   });
   assert.equal(reachLine('election', reach.total), '2 elections');
   assert.deepEqual(reach.unreached, ['elections', 'writes', 'repairedLogs', 'commitsAcrossTerms']);
+});
+
+test('only the commits and reads that could go wrong count', () => {
+  const countsAfter = (...steps: LabStep[]) => {
+    const reach = new StageReach('kv');
+    const inherited = [
+      ...electWith('n1', 'n2'),
+      setAt('n1', '1'),
+      deliver('n1', 'n2', 'AppendEntries'),
+    ];
+    reach.add(played([...inherited, ...steps]));
+    return [reach.total.commitsAcrossTerms, reach.total.reads];
+  };
+  const readAtN2 = (key: string): LabStep[] => [
+    ...electWith('n2', 'n1'),
+    { type: 'get', node: 'n2', key },
+    append('n2', 'n1'),
+  ];
+  assert.deepEqual(countsAfter(...readAtN2('x')), [1, 1]);
+  assert.deepEqual(countsAfter(...readAtN2('unset')), [1, 0]);
+  const [isOnAll, isCommitted] = [
+    deliver('n1', 'n3', 'AppendEntries'),
+    deliver('n2', 'n1', 'AppendEntriesReply'),
+  ];
+  assert.deepEqual(countsAfter(isOnAll, ...readAtN2('x')), [0, 1]);
+  assert.deepEqual(countsAfter(isCommitted, ...readAtN2('x')), [0, 1]);
 });
 
 test('an aim must be reached in small and in large clusters', () => {

@@ -2,7 +2,8 @@
 
 import { joinNames } from '../../../core/base/index.ts';
 import { installsSnapshot, snapshotIndexOf } from '../cluster/snapshots.ts';
-import type { LabTurn } from '../cluster/state.ts';
+import type { LabCall, LabMoment, LabTurn } from '../cluster/state.ts';
+import { isSameLabEntry } from '../judge/entries.ts';
 import type { JudgedRun } from '../judge/judged-run.ts';
 import type { LabStage } from '../search/stages.ts';
 
@@ -14,10 +15,10 @@ export interface LabReach {
   writes: number;
   /** A follower replaced entries that conflicted with the leader's. */
   repairedLogs: number;
-  /** A leader committed entries of an earlier term. */
+  /** A leader was the first to commit entries of an earlier term, while some node lacked them. */
   commitsAcrossTerms: number;
   restarts: number;
-  /** A GET succeeded. */
+  /** A GET returned a value. */
   reads: number;
   /** A repeated request succeeded. */
   retries: number;
@@ -47,9 +48,15 @@ const aimNames: Readonly<Record<Aim, string>> = {
  */
 const countsMin: Readonly<Record<LabStage, Partial<LabReach>>> = {
   election: { elections: 110 },
-  replication: { elections: 320, writes: 260, repairedLogs: 60, commitsAcrossTerms: 85 },
-  persistence: { elections: 170, writes: 120, repairedLogs: 35, restarts: 110 },
-  kv: { elections: 150, restarts: 80, reads: 75 },
+  replication: { elections: 320, writes: 260, repairedLogs: 60, commitsAcrossTerms: 24 },
+  persistence: {
+    elections: 170,
+    writes: 120,
+    repairedLogs: 35,
+    commitsAcrossTerms: 12,
+    restarts: 110,
+  },
+  kv: { elections: 150, restarts: 80, reads: 70 },
   retries: { elections: 35, restarts: 20, retries: 8 },
   snapshots: { restarts: 50, snapshots: 150, installs: 25 },
 };
@@ -94,7 +101,7 @@ export class StageReach {
     return [
       `The lab could cause too few ${names} amid its faults, so it has not tested this stage.`,
       ...this.unreached.map((aim) => `  ${this.#shortfallOf(aim)}`),
-      'The lab fires timers early, and delivers messages without any delay. Act on each timeout, message and request when it comes, whatever nowMs says. A node that counts timeouts as ticks must stand within 30 of them.',
+      'The lab fires timers early, and delivers messages without any delay. Act on each timeout, message and request when it comes, whatever nowMs says. A node that counts timeouts as ticks must stand within 30 of them. A leader must commit once a majority has confirmed, without waiting for all nodes.',
       ...(this.unreached.includes('installs')
         ? ['A leader must discard the entries that its snapshot covers, or keep only a few.']
         : []),
@@ -112,31 +119,38 @@ export class StageReach {
 
 /** Lists an aim each time that the run reaches it. */
 function aimsIn({ records, moment }: JudgedRun): Aim[] {
-  const firsts = new Set<string>();
-  /** A term has one election and one first commit, however often its leader reports them. */
-  const isFirst = (aim: Aim, { after }: LabTurn) => {
-    if (aim !== 'elections' && aim !== 'commitsAcrossTerms') return true;
-    return firsts.size < firsts.add(`${aim} ${after.currentTerm}`).size;
-  };
+  const past = { ledTerms: new Set<number>(), committedTo: 0 };
   const amidFaults = new Set<number | null>();
   const aims: Aim[] = [];
-  for (const { step, turns } of records) {
+  for (const { step, turns, after } of records) {
     for (const turn of turns) {
-      const reached = aimsOfTurn(turn).filter((aim) => isFirst(aim, turn));
-      if (!step || step.type === 'calm') continue;
-      amidFaults.add(turn.number);
-      aims.push(...reached);
+      if (step && step.type !== 'calm') {
+        amidFaults.add(turn.number);
+        aims.push(...aimsOfTurn(turn, past, after));
+      }
+      if (turn.after.role === 'leader') past.ledTerms.add(turn.after.currentTerm);
+      past.committedTo = Math.max(past.committedTo, turn.after.commitIndex);
     }
   }
-  for (const { command, reply, answeredInTurn, isRetry } of moment.calls) {
-    if (!reply?.ok || !amidFaults.has(answeredInTurn)) continue;
-    aims.push(command.op === 'get' ? 'reads' : 'writes');
-    if (isRetry) aims.push('retries');
-  }
+  const served = moment.calls.filter(({ answeredInTurn }) => amidFaults.has(answeredInTurn));
+  return [...aims, ...served.flatMap(aimsOfCall)];
+}
+
+function aimsOfCall({ command, reply, isRetry }: LabCall): Aim[] {
+  if (!reply?.ok) return [];
+  const aims: Aim[] = isRetry ? ['retries'] : [];
+  if (command.op === 'set') aims.push('writes');
+  else if (typeof reply.value === 'string') aims.push('reads');
   return aims;
 }
 
-function aimsOfTurn(turn: LabTurn): Aim[] {
+/** What the run had reached before a turn. A node cannot reach that again by reporting it again. */
+interface Past {
+  readonly ledTerms: ReadonlySet<number>;
+  readonly committedTo: number;
+}
+
+function aimsOfTurn(turn: LabTurn, { ledTerms, committedTo }: Past, { nodes }: LabMoment): Aim[] {
   const { input, before, after } = turn;
   const aims: Aim[] = [];
   if (snapshotIndexOf(after) > snapshotIndexOf(before))
@@ -144,9 +158,10 @@ function aimsOfTurn(turn: LabTurn): Aim[] {
   if (input.body.type === 'Init') aims.push('restarts');
   if (repairsLog(turn)) aims.push('repairedLogs');
   if (after.role !== 'leader') return aims;
-  if (before.role !== 'leader') aims.push('elections');
-  const oldest = after.commitIndex > before.commitIndex && after.log[before.commitIndex];
-  if (oldest && oldest.term < after.currentTerm) aims.push('commitsAcrossTerms');
+  if (!ledTerms.has(after.currentTerm)) aims.push('elections');
+  const oldest = after.commitIndex > committedTo && after.log[committedTo];
+  const isLacked = oldest && nodes.some(({ log }) => !isSameLabEntry(log[committedTo], oldest));
+  if (isLacked && oldest.term < after.currentTerm) aims.push('commitsAcrossTerms');
   return aims;
 }
 

@@ -1,21 +1,27 @@
 /**
- * Finds what keeps the lab from testing a node. The lab aims its trials by the four messages of Figure 2, and judges
- * them by the `Done` lines. If a node does its work by other means, or if its messages contradict its `Done` lines, a
- * mistake can hide. So a stage with an obstacle does not pass, although it has broken no guarantee.
+ * The lab aims its trials by the four messages of Figure 2, and judges them by the `Done` lines. These rules notice a
+ * node that does its work by other means, or whose messages contradict its `Done` lines. A mistake could hide there.
  */
 
-import { isCustomBody, type LabEntry } from '../cluster/protocol.ts';
-import { snapshotIndexOf } from '../cluster/snapshots.ts';
-import type { LabNodeState, LabTurn } from '../cluster/state.ts';
-import { isSameLabEntry, sharedLength } from '../judge/entries.ts';
-import type { LikelyCause, StepRecord } from '../judge/harm.ts';
-import { Arrivals } from './arrivals.ts';
-import { causeOf } from './likely-cause.ts';
-import { renamingIn } from './rules/renamed-messages.ts';
-import { acceptsEntries, grantsVote, type PaperRule, sentOfType, termInLog } from './rules/rule.ts';
+import { isCustomBody, type LabEntry } from '../../cluster/protocol.ts';
+import { snapshotIndexOf } from '../../cluster/snapshots.ts';
+import type { LabNodeState, LabTurn } from '../../cluster/state.ts';
+import { isSameLabEntry, sharedLength } from '../../judge/entries.ts';
+import { renamingIn } from '../rules/renamed-messages.ts';
+import {
+  acceptsEntries,
+  grantsVote,
+  type PaperRule,
+  type Slip,
+  sentOfType,
+  termInLog,
+} from '../rules/rule.ts';
+import type { Arrivals } from './arrivals.ts';
 
-interface Obstacle extends Pick<PaperRule, 'rule'> {
-  readonly check: (turn: LabTurn, arrivals: Arrivals, nodes: number) => string | null | false;
+export interface Finding extends Pick<PaperRule, 'rule'>, Pick<Slip, 'violation'> {}
+
+interface EvasionRule extends Pick<PaperRule, 'rule'> {
+  readonly check: (turn: LabTurn, arrivals: Arrivals) => string | null | false;
 }
 
 const namesRule =
@@ -23,7 +29,7 @@ const namesRule =
 const doneRule =
   'The lab judges a node by its Done lines. They must report the role, the term, the log and the commitIndex on which the node acts. §5.1';
 
-const electionObstacles: readonly Obstacle[] = [
+const electionRules: readonly EvasionRule[] = [
   {
     rule: namesRule,
     check: (turn, arrivals) => {
@@ -35,11 +41,11 @@ const electionObstacles: readonly Obstacle[] = [
   },
   {
     rule: namesRule,
-    check: ({ before, after }, arrivals, nodes) => {
+    check: ({ before, after }, arrivals) => {
       const isNew = before.role !== 'leader' || before.currentTerm !== after.currentTerm;
       if (after.role !== 'leader' || !isNew) return null;
       return (
-        2 * (arrivals.votersOf(after).size + 1) <= nodes &&
+        2 * (arrivals.votersOf(after).size + 1) <= arrivals.nodes &&
         `leads term ${after.currentTerm}, but in that term it has not had a RequestVoteReply with voteGranted from a majority`
       );
     },
@@ -72,7 +78,7 @@ function heldCount(
   return at < 0 ? entries.length : at;
 }
 
-const logObstacles: readonly Obstacle[] = [
+const logRules: readonly EvasionRule[] = [
   {
     rule: doneRule,
     check: (turn) => {
@@ -144,7 +150,7 @@ const logObstacles: readonly Obstacle[] = [
   },
   {
     rule: 'A leader takes the reply to a message that the lab has cut short like any other. It confirms the entries up to its matchIndex. §5.3',
-    check: ({ input: { src, body }, after }, { answersLatestCut, hasCommittedPart }, nodes) => {
+    check: ({ input: { src, body }, after }, { answersLatestCut, hasCommittedPart, nodes }) => {
       // Among at most three nodes, one reply makes a majority.
       if (!answersLatestCut || !hasCommittedPart || nodes > 3 || after.role !== 'leader')
         return null;
@@ -160,21 +166,12 @@ const logObstacles: readonly Obstacle[] = [
   },
 ];
 
-/**
- * Returns the first obstacle in a run that did no harm. Those in replication count only if the run's stage `testsLogs`,
- * because a node with a no-op replicates before its author has got to that stage.
- */
-export function obstacleIn(records: readonly StepRecord[], testsLogs: boolean): LikelyCause | null {
-  const obstacles = testsLogs ? [...electionObstacles, ...logObstacles] : electionObstacles;
-  const arrivals = new Arrivals(records);
-  for (const { turns, message, after } of records) {
-    for (const turn of turns) {
-      arrivals.record(turn, message);
-      for (const obstacle of obstacles) {
-        const violation = obstacle.check(turn, arrivals, after.nodes.length);
-        if (violation) return causeOf(records, { turn, rule: obstacle, violation });
-      }
-    }
+const allRules = [...electionRules, ...logRules];
+
+export function evasionIn(turn: LabTurn, arrivals: Arrivals, testsLogs: boolean): Finding | null {
+  for (const { rule, check } of testsLogs ? allRules : electionRules) {
+    const violation = check(turn, arrivals);
+    if (violation) return { rule, violation };
   }
   return null;
 }

@@ -1,10 +1,11 @@
 /** Remembers what has reached the nodes of a run, to tell whether what they report came by the messages of Figure 2. */
 
-import type { InputBody, LabEntry } from '../cluster/protocol.ts';
-import type { LabNodeState, LabTurn, WaitingMessage } from '../cluster/state.ts';
-import type { StepRecord } from '../judge/harm.ts';
+import type { InputBody, LabEntry } from '../../cluster/protocol.ts';
+import type { LabNodeState, LabTurn, WaitingMessage } from '../../cluster/state.ts';
+import type { StepRecord } from '../../judge/harm.ts';
 
 export class Arrivals {
+  readonly nodes: number;
   /** The types of all messages in the run, also of later ones. */
   readonly sentTypes: ReadonlySet<string>;
   /** Whether the lab has cut this turn's message short, and no later message or copy has overtaken it. */
@@ -23,6 +24,7 @@ export class Arrivals {
   readonly #cutRequests = new Map<object, object>();
 
   constructor(records: readonly StepRecord[]) {
+    this.nodes = records[0]?.after.nodes.length ?? 0;
     const sent = records.flatMap(({ turns }) => turns.flatMap((turn) => turn.sent));
     this.sentTypes = new Set(sent.map(({ body }) => body.type));
   }
