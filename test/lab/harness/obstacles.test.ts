@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
+  departuresOf,
   type LabCommand,
   type LabNodeClass,
   type LabStage,
@@ -24,7 +25,7 @@ import {
   renaming,
   renamingBehindDecoy,
 } from './evasions.ts';
-import { electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.ts';
+import { deliver, electWith, runSteps, sendAppend, setAt, timeoutAt } from './short-steps.ts';
 
 /** Returns the obstacles in the scripted trials, which every seed runs. */
 function obstaclesOf(NodeClass: AnyNodeClass, stage: LabStage): string {
@@ -37,6 +38,7 @@ function obstaclesOf(NodeClass: AnyNodeClass, stage: LabStage): string {
   return [...texts].filter(Boolean).join('\n');
 }
 
+const logged = [...electWith('n1', 'n2'), setAt('n1', '1')];
 const types = ['RequestVote', 'RequestVoteReply', 'AppendEntries', 'AppendEntriesReply'];
 const unconfirmed = /stored entries up to index \d, and did not confirm them/;
 const unstored = /did not store the entries of a message that was cut short/;
@@ -135,6 +137,22 @@ test('fields of its own in every message are no obstacle', () => {
     assert.equal(obstaclesOf(evading(Base, evasion), 'replication'), '');
 });
 
+test("a confirmation that comes first in a message of the node's own design gets no warning", () => {
+  const evasion: Evasion = {
+    sends: (body) => (body.success ? [body, { ...body, type: 'Confirmation' }] : body),
+    arrives: (body) =>
+      body.type === 'Confirmation' ? { ...body, type: 'AppendEntriesReply' } : body,
+  };
+  const steps = [
+    ...logged,
+    deliver('n1', 'n2', 'AppendEntries'),
+    deliver('n2', 'n1', 'Confirmation'),
+  ];
+  const { moment, records } = runSteps(steps, evading(PaperRaft, evasion) as LabNodeClass);
+  assert.equal(moment.nodes[0]?.commitIndex, 1);
+  assert.deepEqual([departuresOf(records), obstacleIn(records, true)], [[], null]);
+});
+
 test('the stage election does not require a no-op to be replicated as in Figure 2', () => {
   const NodeClass = evading(NoOpRaft, masking('AppendEntriesReply', { matchIndex: 0 }));
   assert.equal(obstaclesOf(NodeClass, 'election'), '');
@@ -147,7 +165,6 @@ class ReadsAtOnce extends PaperRaft {
   }
 }
 
-const logged = [...electWith('n1', 'n2'), setAt('n1', '1')];
 /** n1 is elected again in the term that `timeouts` gives, and copies its entry of term 1 to n2. */
 const copiesOldEntry = (...timeouts: LabStep[]) => [
   ...logged,

@@ -60,7 +60,10 @@ test('a node that exits at once fails the check, which prints the command to rep
     '--version',
   );
   assert.equal(code, 1);
-  assert.match(stdout, /^Checking .*, with seed 0\.\nreplication +FAILED\n/);
+  assert.match(
+    stdout,
+    /^Checking .*, with seed 0\.\nWith --whole-messages, .*\nreplication +FAILED\n/,
+  );
   assert.doesNotMatch(stdout, /time limit|To watch it/);
   assert.ok(stdout.includes(` lab check ${flags} `), stdout);
 });

@@ -101,7 +101,7 @@ export class StageReach {
     return [
       `The lab could cause too few ${names} amid its faults, so it has not tested this stage.`,
       ...this.unreached.map((aim) => `  ${this.#shortfallOf(aim)}`),
-      'The lab fires timers early, and delivers messages without any delay. Act on each timeout, message and request when it comes, whatever nowMs says. A node that counts timeouts as ticks must stand within 30 of them. A leader must commit once a majority has confirmed, without waiting for all nodes.',
+      'The lab fires timers early, and delivers messages without any delay. So a node must act on each timeout, message and request when it comes, and a leader must commit as soon as a majority has confirmed. A node that counts timeouts as ticks must stand within 30 of them.',
       ...(this.unreached.includes('installs')
         ? ['A leader must discard the entries that its snapshot covers, or keep only a few.']
         : []),

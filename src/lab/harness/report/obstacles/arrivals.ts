@@ -7,7 +7,7 @@ import type { StepRecord } from '../../judge/harm.ts';
 export class Arrivals {
   readonly nodes: number;
   /** The types of all messages in the run, also of later ones. */
-  readonly sentTypes: ReadonlySet<string>;
+  readonly sentTypes = new Set<string>();
   /** Whether the lab has cut this turn's message short, and no later message or copy has overtaken it. */
   isNewestAndCut = false;
   /** Whether this turn brings the first reply to a cut message, which is still the latest that its leader has sent. */
@@ -25,8 +25,8 @@ export class Arrivals {
 
   constructor(records: readonly StepRecord[]) {
     this.nodes = records[0]?.after.nodes.length ?? 0;
-    const sent = records.flatMap(({ turns }) => turns.flatMap((turn) => turn.sent));
-    this.sentTypes = new Set(sent.map(({ body }) => body.type));
+    for (const { turns } of records)
+      for (const { sent } of turns) for (const { body } of sent) this.sentTypes.add(body.type);
   }
 
   /** Call this for each turn in order. `message` is what the turn's step took from the network. */

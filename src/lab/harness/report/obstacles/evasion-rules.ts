@@ -160,7 +160,7 @@ const logRules: readonly EvasionRule[] = [
       return (
         index > after.commitIndex &&
         termInLog(after, index) === after.currentTerm &&
-        `did not commit index ${index} when ${src} confirmed it, although it commits at once after a whole message`
+        `did not commit index ${index} when ${src} confirmed it in reply to a cut message, although it has committed at once on another reply`
       );
     },
   },

@@ -12,7 +12,8 @@ import { UnsafeSteps } from './unsafe-steps.ts';
  */
 export function obstacleIn(records: readonly StepRecord[], testsLogs: boolean): LikelyCause | null {
   const arrivals = new Arrivals(records);
-  const unsafeSteps = testsLogs ? new UnsafeSteps(arrivals.nodes) : null;
+  const ids = records[0]?.after.nodes.map(({ id }) => id) ?? [];
+  const unsafeSteps = testsLogs ? new UnsafeSteps(ids) : null;
   for (const { turns, message } of records) {
     for (const turn of turns) {
       arrivals.record(turn, message);

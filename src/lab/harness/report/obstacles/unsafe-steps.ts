@@ -10,10 +10,11 @@ import { isSameLabEntry, labCommandText, mayVoteFor } from '../../judge/entries.
 import { servedClients } from '../../judge/safety-judge.ts';
 import type { Finding } from './evasion-rules.ts';
 
-/** For each node, the number of its latest turn of which word has spread. */
-type Word = Readonly<Record<string, number>>;
+/** For each node in order, the number of its latest turn of which a node has had word, directly or through others. */
+type Word = readonly number[];
 
 export class UnsafeSteps {
+  readonly #ids: readonly string[];
   readonly #nodes: number;
   readonly #logs = new Map<string, readonly LabEntry[]>();
   #committedTo = 0;
@@ -25,8 +26,9 @@ export class UnsafeSteps {
   /** The voters of each candidate and term, in the state in which they voted. */
   readonly #voters = new Map<string, Map<string, LabNodeState>>();
 
-  constructor(nodes: number) {
-    this.#nodes = nodes;
+  constructor(ids: readonly string[]) {
+    this.#ids = ids;
+    this.#nodes = ids.length;
   }
 
   /** Call this for each turn in order. `message` is what the turn's step took from the network. */
@@ -42,9 +44,10 @@ export class UnsafeSteps {
     const { src, dest, body } = input;
     // A message that was cut short arrives as a new object.
     const origin = this.#origins.get(message?.dest === dest ? message.body : body);
-    const word = { ...this.#words.get(dest), [dest]: number };
-    for (const [id, heard] of Object.entries(origin?.word ?? {}))
-      word[id] = Math.max(word[id] ?? 0, heard);
+    const known = this.#words.get(dest);
+    const word = this.#ids.map((id, at) =>
+      id === dest ? number : Math.max(known?.[at] ?? 0, origin?.word[at] ?? 0),
+    );
     this.#words.set(dest, word);
     for (const { body: own } of sent) this.#origins.set(own, { turn, word });
     this.#logs.set(dest, after.log);
@@ -86,7 +89,7 @@ export class UnsafeSteps {
   }
 
   #earlyAnswer(turn: LabTurn): Finding | null {
-    const heard = Object.values(this.#words.get(turn.after.id) ?? {});
+    const heard = this.#words.get(turn.after.id) ?? [];
     for (const client of servedClients(turn)) {
       const request = this.#requests.get(client);
       if (!request || 2 * heard.filter((number) => number >= request.number).length >= this.#nodes)

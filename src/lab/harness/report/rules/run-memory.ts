@@ -189,7 +189,7 @@ export class RunMemory {
     const confirmed =
       body.type === 'AppendEntriesReply' && body.success
         ? this.#confirmedIn(origin, body.matchIndex ?? 0)
-        : confirmedBySnapshot(origin, after);
+        : confirmedOtherwise(origin, body, after);
     if (confirmed > 0) matches.set(src, Math.max(matches.get(src) ?? 0, confirmed));
   }
 
@@ -211,7 +211,12 @@ export class RunMemory {
   }
 }
 
-/** Any reply to a snapshot may stand for those of the leader's entries that the follower then has. */
-function confirmedBySnapshot({ input, after }: LabTurn, leader: LabNodeState): number {
-  return bringsSnapshot(input.body) ? sharedLength(after.log, leader.log) : 0;
+/** A reply to a snapshot, or a follower's message of its own design, may stand for the leader's entries that it then has. */
+function confirmedOtherwise(
+  { input, after }: LabTurn,
+  sent: InputBody,
+  leader: LabNodeState,
+): number {
+  const isFromFollower = isCustomBody(sent) && after.currentTerm === leader.currentTerm;
+  return isFromFollower || bringsSnapshot(input.body) ? sharedLength(after.log, leader.log) : 0;
 }
