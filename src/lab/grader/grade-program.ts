@@ -213,9 +213,9 @@ class Grading {
   }
 
   /**
-   * Runs one round of trials concurrently, and keeps the run of the lowest-numbered one that fails. Each worker gets a fixed
-   * share of the trials, so the result never depends on timing, even if a program leaks state between runs.
-   * Returns the failure of the determinism check, if there is one.
+   * Runs one round of trials concurrently, and keeps the run of the lowest-numbered one that fails. Each worker gets
+   * a fixed share of the trials, so the result never depends on timing, even if a program leaks state between runs.
+   * The first round also checks determinism, and returns that failure if there is one.
    */
   async #runTrials(
     stage: LabStage,
@@ -223,8 +223,8 @@ class Grading {
     findings: StageFindings,
   ): Promise<LabFailure | null> {
     const trials = trialsOf(stage, this.#seed, round);
-    const earlier = Array.from({ length: round }, (_, at) => trialsOf(stage, this.#seed, at)).flat()
-      .length;
+    const rounds = Array.from({ length: round }, (_, at) => trialsOf(stage, this.#seed, at));
+    const earlier = rounds.flat().length;
     let firstAt = trials.length;
     let done = earlier;
     const report = () =>
