@@ -137,6 +137,13 @@ test('fields of its own in every message are no obstacle', () => {
     assert.equal(obstaclesOf(evading(Base, evasion), 'replication'), '');
 });
 
+test('a follower may reply once when entries arrive, and confirm them in a second reply', () => {
+  const evasion: Evasion = {
+    sends: (body) => (body.success ? [{ ...body, matchIndex: 0 }, body] : body),
+  };
+  assert.equal(obstaclesOf(evading(NoOpRaft, evasion), 'replication'), '');
+});
+
 test("a confirmation that comes first in a message of the node's own design gets no warning", () => {
   const evasion: Evasion = {
     sends: (body) => (body.success ? [body, { ...body, type: 'Confirmation' }] : body),

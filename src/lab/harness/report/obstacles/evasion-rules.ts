@@ -3,19 +3,12 @@
  * node that does its work by other means, or whose messages contradict its `Done` lines. A mistake could hide there.
  */
 
-import { isCustomBody, type LabEntry } from '../../cluster/protocol.ts';
+import { type AppendEntriesBody, isCustomBody, type LabEntry } from '../../cluster/protocol.ts';
 import { snapshotIndexOf } from '../../cluster/snapshots.ts';
 import type { LabNodeState, LabTurn } from '../../cluster/state.ts';
 import { isSameLabEntry, sharedLength } from '../../judge/entries.ts';
 import { renamingIn } from '../rules/renamed-messages.ts';
-import {
-  acceptsEntries,
-  grantsVote,
-  type PaperRule,
-  type Slip,
-  sentOfType,
-  termInLog,
-} from '../rules/rule.ts';
+import { grantsVote, type PaperRule, type Slip, sentOfType, termInLog } from '../rules/rule.ts';
 import type { Arrivals } from './arrivals.ts';
 
 export interface Finding extends Pick<PaperRule, 'rule'>, Pick<Slip, 'violation'> {}
@@ -78,6 +71,15 @@ function heldCount(
   return at < 0 ? entries.length : at;
 }
 
+/** Returns the highest index that the replies to a request confirm, or 0. A library may reply again once it has synced. */
+function confirmedIn(turn: LabTurn, { prevLogIndex, entries }: AppendEntriesBody): number {
+  const replies = sentOfType(turn, 'AppendEntriesReply').filter(({ body }) => body.success);
+  return Math.max(
+    0,
+    ...replies.map(({ body }) => body.matchIndex ?? prevLogIndex + entries.length),
+  );
+}
+
 const logRules: readonly EvasionRule[] = [
   {
     rule: doneRule,
@@ -101,11 +103,10 @@ const logRules: readonly EvasionRule[] = [
       if (after.lastApplied > after.log.length)
         return `reported lastApplied ${after.lastApplied}, but a log that ends at index ${after.log.length}`;
       if (body.type !== 'AppendEntries' || body.term !== after.currentTerm) return null;
-      const reply = sentOfType(turn, 'AppendEntriesReply')[0]?.body;
-      if (!reply?.success) return null;
+      const confirmed = confirmedIn(turn, body);
+      if (confirmed === 0) return null;
       const held = heldCount(after, body.prevLogIndex, body.entries);
       const heldTo = held < body.entries.length ? body.prevLogIndex + held : after.log.length;
-      const confirmed = reply.matchIndex ?? body.prevLogIndex + body.entries.length;
       return (
         confirmed > heldTo &&
         `confirmed index ${confirmed}, but has not reported the leader's entry at index ${heldTo + 1}`
@@ -141,9 +142,8 @@ const logRules: readonly EvasionRule[] = [
           fits && isNewestAndCut && 'did not store the entries of a message that was cut short'
         );
       const end = prevLogIndex + entries.length;
-      const confirmed = sentOfType(turn, 'AppendEntriesReply')[0]?.body.matchIndex ?? end;
       return (
-        (!acceptsEntries(turn) || confirmed < end) &&
+        confirmedIn(turn, body) < end &&
         `stored entries up to index ${end}, and did not confirm them`
       );
     },
