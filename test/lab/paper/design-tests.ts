@@ -1,4 +1,7 @@
-/** Tries each mistake in each design, because students make their mistakes in a design of their own. */
+/**
+ * Tries each mistake in each design, because students make their mistakes in a design of their own. Two test files share
+ * the designs, because one would come close to the time limit per file.
+ */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,6 +10,7 @@ import { CountedNodes, searchStage } from '../harness/counted-nodes.ts';
 import { assertPassesCleanly } from '../harness/search-checks.ts';
 import { expectedVerdict, judgedFailure } from './causes.ts';
 import { designs } from './designs.ts';
+import type { Edit } from './rule.ts';
 import { starterNode } from './starter-node.ts';
 import { variants } from './variants.ts';
 
@@ -41,7 +45,12 @@ const harmless: Record<string, Record<string, string>> = {
 
 const harmful = variants.filter((variant) => !variant.harmless);
 
-for (const [design, edits] of Object.entries({ 'Figure 2 alone': [], ...designs })) {
+export function testDesigns(half: 0 | 1): void {
+  const all = Object.entries({ 'Figure 2 alone': [], ...designs });
+  for (const [design, edits] of all.filter((_, at) => at % 2 === half)) testDesign(design, edits);
+}
+
+function testDesign(design: string, edits: readonly Edit[]): void {
   test(`a correct node with ${design} passes without a warning`, async () => {
     const NodeClass = await starterNode('design', edits);
     for (const stage of labStages) assertPassesCleanly(NodeClass, stage);

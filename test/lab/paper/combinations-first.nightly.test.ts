@@ -1,0 +1,3 @@
+import { testDesigns } from './design-tests.ts';
+
+testDesigns(0);
