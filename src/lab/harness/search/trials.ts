@@ -50,9 +50,10 @@ const randomTrials = [
 
 /**
  * A node may need more inputs than the model solution to get as far, or may evade some runs. So a stage gets more rounds
- * of random trials, up to this many in all, until it has reached its aims.
+ * of random trials, up to this many in all, until it has reached its aims. PreVote with a timer that counts ticks
+ * needs four.
  */
-export const trialRoundsMax = 5;
+export const trialRoundsMax = 8;
 
 /** Long enough for a leader that wrongly steps down, after a failed quorum check for example, to do so. */
 const tenureTimeouts = 4;
