@@ -46,7 +46,9 @@ export class Arrivals {
 
   /** The other nodes whose votes have reached the node while it was in this term. */
   votersOf({ id, currentTerm }: LabNodeState): Set<string> {
-    return this.#voters.getOrInsertComputed(`${id} ${currentTerm}`, () => new Set());
+    const voters = this.#voters.get(`${id} ${currentTerm}`) ?? new Set();
+    this.#voters.set(`${id} ${currentTerm}`, voters);
+    return voters;
   }
 
   /** Whether the node has appended this entry itself, or has got it in an AppendEntries. */

@@ -53,12 +53,16 @@ export class UnsafeSteps {
     this.#logs.set(dest, after.log);
     if (body.type === 'ClientRequest' && !this.#requests.has(src))
       this.#requests.set(src, { text: labCommandText(body.command), number });
-    if (origin && body.type === 'RequestVoteReply' && body.voteGranted)
-      this.#votersOf(before).getOrInsert(src, origin.turn.after);
+    if (!origin || body.type !== 'RequestVoteReply' || !body.voteGranted) return;
+    // A voter's log may grow between its vote and a repetition of it.
+    const voters = this.#votersOf(before);
+    if (!voters.has(src)) voters.set(src, origin.turn.after);
   }
 
   #votersOf({ id, currentTerm }: LabNodeState): Map<string, LabNodeState> {
-    return this.#voters.getOrInsertComputed(`${id} ${currentTerm}`, () => new Map());
+    const voters = this.#voters.get(`${id} ${currentTerm}`) ?? new Map<string, LabNodeState>();
+    this.#voters.set(`${id} ${currentTerm}`, voters);
+    return voters;
   }
 
   #unfitLeader({ before, after }: LabTurn): Finding | null {
