@@ -50,7 +50,10 @@ export async function forceFailover(target: RedisHost, context: FailoverContext)
       if (!isMaster(target.id)) await startFailover(target, masterName);
       return isMaster(target.id);
     });
-    await until(() => reached().every(({ id }) => isMaster(id) === (id === target.id)));
+    // A replica that was promoted by mistake is a master too, although no Sentinel may have named it.
+    const isInPlace = ({ id }: RedisHost) =>
+      id === target.id ? isMaster(id) : !isMaster(id) && reportOf(id)?.role !== 'candidate';
+    await until(() => reached().every(isInPlace));
   } finally {
     void setPriority(target, priorities.usual);
   }
