@@ -26,7 +26,7 @@ export interface LabFailureReport {
   readonly cause: LikelyCause | null;
   /** The report that `lab check` prints: numbered steps, the nodes' stderr, the broken guarantee and its cause. */
   readonly lines: readonly string[];
-  /** The steps of the run. Pass them to `replayLab` to reproduce the failure. */
+  /** The steps of the run. If it broke a guarantee, pass them to `replayLab` to reproduce that. */
   readonly trace: LabTrace;
 }
 

@@ -53,7 +53,7 @@ export async function checkLab(options: LabCheckOptions): Promise<LabGrade> {
 }
 
 /**
- * Replays one trace on a program, with the same checks as `checkLab`. A failing trace is not shrunk.
+ * Replays one trace on a program, and checks the same guarantees as `checkLab`. A failing trace is not shrunk.
  * @throws {LetoError} LETO_BAD_OPTION; LETO_DATA_UNWRITABLE without a temporary folder
  * @example
  * const { passed, html } = await replayLab({

@@ -5,6 +5,7 @@ import { installsSnapshot, snapshotIndexOf } from '../cluster/snapshots.ts';
 import type { LabCall, LabMoment, LabTurn } from '../cluster/state.ts';
 import { isSameLabEntry } from '../judge/entries.ts';
 import type { JudgedRun } from '../judge/judged-run.ts';
+import { ticksMax } from '../search/explorer.ts';
 import type { LabStage } from '../search/stages.ts';
 
 /** How often each thing happened in the trials of a stage, while the lab was causing faults. */
@@ -101,7 +102,7 @@ export class StageReach {
     return [
       `The lab could cause too few ${names} amid its faults, so it has not tested this stage.`,
       ...this.unreached.map((aim) => `  ${this.#shortfallOf(aim)}`),
-      'The lab fires timers early, and delivers messages without any delay. So a node must act on each timeout, message and request when it comes, and a leader must commit as soon as a majority has confirmed. A node that counts timeouts as ticks must stand within 30 of them.',
+      `The lab fires timers early, and delivers messages without any delay. So a node must act on each timeout, message and request when it comes, and a leader must commit as soon as a majority has confirmed. A node that counts timeouts as ticks must stand within ${ticksMax} of them.`,
       ...(this.unreached.includes('installs')
         ? ['A leader must discard the entries that its snapshot covers, or keep only a few.']
         : []),

@@ -27,7 +27,7 @@ const phasesMax = 3;
 /** The most round trips to one follower, in addition to two for each entry of the leader's log. */
 const replicationRoundsMax = 4;
 /** A node has no clock, so it may count timeouts before it acts. This is the most that are fired in a row. */
-const ticksMax = 30;
+export const ticksMax = 30;
 const settleStepsMax = 24;
 /** The most round trips in which a snapshot reaches a follower. A node may send it in parts. */
 const snapshotPartsMax = 16;

@@ -5,7 +5,7 @@ import type { LabNodeState, LabTurn, WaitingMessage } from '../../cluster/state.
 import type { StepRecord } from '../../judge/harm.ts';
 
 export class Arrivals {
-  readonly nodes: number;
+  readonly ids: readonly string[];
   /** The types of all messages in the run, also of later ones. */
   readonly sentTypes = new Set<string>();
   /** Whether the lab has cut this turn's message short, and no later message or copy has overtaken it. */
@@ -15,7 +15,9 @@ export class Arrivals {
   /** Whether a leader has committed a part of its log as soon as a reply came. Some wait for a heartbeat, or for the rest. */
   hasCommittedPart = false;
   readonly #entries = new Set<string>();
-  readonly #voters = new Map<string, Set<string>>();
+  /** The state in which a node sent each of its votes. */
+  readonly #votes = new Map<object, LabNodeState>();
+  readonly #voters = new Map<string, Map<string, LabNodeState>>();
   /** The number of the newest message that has arrived on each link. */
   readonly #newest = new Map<string, number>();
   /** The latest message that was sent on each link. */
@@ -24,7 +26,7 @@ export class Arrivals {
   readonly #cutRequests = new Map<object, object>();
 
   constructor(records: readonly StepRecord[]) {
-    this.nodes = records[0]?.after.nodes.length ?? 0;
+    this.ids = records[0]?.after.nodes.map(({ id }) => id) ?? [];
     for (const { turns } of records)
       for (const { sent } of turns) for (const { body } of sent) this.sentTypes.add(body.type);
   }
@@ -32,21 +34,21 @@ export class Arrivals {
   /** Call this for each turn in order. `message` is what the turn's step took from the network. */
   record(turn: LabTurn, message: WaitingMessage | null): void {
     const { input, before, after } = turn;
-    const { src, dest, body } = input;
+    const { dest, body } = input;
     this.isNewestAndCut =
       message?.dest === dest &&
       this.#isNewest(message) &&
       entriesIn(body).length < entriesIn(message.body).length;
     this.#recordReplies(turn, this.isNewestAndCut ? message : null);
-    if (body.type === 'RequestVoteReply' && body.voteGranted) this.votersOf(before).add(src);
+    this.#recordVotes(turn);
     const appends = [before.role, after.role].includes('leader') || body.type === 'ClientRequest';
     const own = appends ? after.log.slice(before.log.length) : [];
     for (const entry of [...entriesIn(body), ...own]) this.#entries.add(keyOf(dest, entry));
   }
 
-  /** The other nodes whose votes have reached the node while it was in this term. */
-  votersOf({ id, currentTerm }: LabNodeState): Set<string> {
-    const voters = this.#voters.get(`${id} ${currentTerm}`) ?? new Set();
+  /** The other nodes whose votes have reached the node while it was in this term, each in the state in which it voted. */
+  votersOf({ id, currentTerm }: LabNodeState): Map<string, LabNodeState> {
+    const voters = this.#voters.get(`${id} ${currentTerm}`) ?? new Map<string, LabNodeState>();
     this.#voters.set(`${id} ${currentTerm}`, voters);
     return voters;
   }
@@ -54,6 +56,14 @@ export class Arrivals {
   /** Whether the node has appended this entry itself, or has got it in an AppendEntries. */
   knows(id: string, entry: LabEntry): boolean {
     return this.#entries.has(keyOf(id, entry));
+  }
+
+  #recordVotes({ input, sent, before, after }: LabTurn): void {
+    for (const { body } of sent)
+      if (body.type === 'RequestVoteReply' && body.voteGranted) this.#votes.set(body, after);
+    const voter = this.#votes.get(input.body);
+    // The first vote counts, because the voter's log may grow before it repeats that vote.
+    if (voter && !this.votersOf(before).has(voter.id)) this.votersOf(before).set(voter.id, voter);
   }
 
   #recordReplies({ input, sent, before, after }: LabTurn, cut: WaitingMessage | null): void {

@@ -38,7 +38,7 @@ const electionRules: readonly EvasionRule[] = [
       const isNew = before.role !== 'leader' || before.currentTerm !== after.currentTerm;
       if (after.role !== 'leader' || !isNew) return null;
       return (
-        2 * (arrivals.votersOf(after).size + 1) <= arrivals.nodes &&
+        2 * (arrivals.votersOf(after).size + 1) <= arrivals.ids.length &&
         `leads term ${after.currentTerm}, but in that term it has not had a RequestVoteReply with voteGranted from a majority`
       );
     },
@@ -150,9 +150,9 @@ const logRules: readonly EvasionRule[] = [
   },
   {
     rule: 'A leader takes the reply to a message that the lab has cut short like any other. It confirms the entries up to its matchIndex. §5.3',
-    check: ({ input: { src, body }, after }, { answersLatestCut, hasCommittedPart, nodes }) => {
+    check: ({ input: { src, body }, after }, { answersLatestCut, hasCommittedPart, ids }) => {
       // Among at most three nodes, one reply makes a majority.
-      if (!answersLatestCut || !hasCommittedPart || nodes > 3 || after.role !== 'leader')
+      if (!answersLatestCut || !hasCommittedPart || ids.length > 3 || after.role !== 'leader')
         return null;
       if (body.type !== 'AppendEntriesReply' || !body.success || body.term !== after.currentTerm)
         return null;

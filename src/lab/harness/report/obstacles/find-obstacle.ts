@@ -12,8 +12,7 @@ import { UnsafeSteps } from './unsafe-steps.ts';
  */
 export function obstacleIn(records: readonly StepRecord[], testsLogs: boolean): LikelyCause | null {
   const arrivals = new Arrivals(records);
-  const ids = records[0]?.after.nodes.map(({ id }) => id) ?? [];
-  const unsafeSteps = testsLogs ? new UnsafeSteps(ids) : null;
+  const unsafeSteps = testsLogs ? new UnsafeSteps(arrivals) : null;
   for (const { turns, message } of records) {
     for (const turn of turns) {
       arrivals.record(turn, message);

@@ -1,34 +1,33 @@
 /**
  * Finds a step that some continuation of the run would turn into a broken guarantee. The search usually finds that
- * continuation, unless the node evades it. Unlike the rules of Figure 2, these checks compare the states of all nodes, so
- * they hold for any design, and no field of a message can fool them.
+ * continuation, unless the node evades it. These checks compare the states that the nodes report, so a false log index or
+ * term in a message does not hide the step.
  */
 
 import type { LabEntry } from '../../cluster/protocol.ts';
-import type { LabNodeState, LabTurn, WaitingMessage } from '../../cluster/state.ts';
+import type { LabTurn, WaitingMessage } from '../../cluster/state.ts';
 import { isSameLabEntry, labCommandText, mayVoteFor } from '../../judge/entries.ts';
 import { servedClients } from '../../judge/safety-judge.ts';
+import type { Arrivals } from './arrivals.ts';
 import type { Finding } from './evasion-rules.ts';
 
 /** For each node in order, the number of its latest turn of which a node has had word, directly or through others. */
 type Word = readonly number[];
 
 export class UnsafeSteps {
-  readonly #ids: readonly string[];
+  readonly #arrivals: Arrivals;
   readonly #nodes: number;
   readonly #logs = new Map<string, readonly LabEntry[]>();
   #committedTo = 0;
-  /** The turn that sent each message, and the word that its node had by then. */
-  readonly #origins = new Map<object, { readonly turn: LabTurn; readonly word: Word }>();
+  /** The word that each message carries, which is what its sender had. */
+  readonly #carried = new Map<object, Word>();
   readonly #words = new Map<string, Word>();
   /** The first request of each client. */
   readonly #requests = new Map<string, { readonly text: string; readonly number: number }>();
-  /** The voters of each candidate and term, in the state in which they voted. */
-  readonly #voters = new Map<string, Map<string, LabNodeState>>();
 
-  constructor(ids: readonly string[]) {
-    this.#ids = ids;
-    this.#nodes = ids.length;
+  constructor(arrivals: Arrivals) {
+    this.#arrivals = arrivals;
+    this.#nodes = arrivals.ids.length;
   }
 
   /** Call this for each turn in order. `message` is what the turn's step took from the network. */
@@ -40,34 +39,24 @@ export class UnsafeSteps {
   }
 
   #record(turn: LabTurn, message: WaitingMessage | null): void {
-    const { number, input, sent, before, after } = turn;
+    const { number, input, sent, after } = turn;
     const { src, dest, body } = input;
     // A message that was cut short arrives as a new object.
-    const origin = this.#origins.get(message?.dest === dest ? message.body : body);
+    const brought = this.#carried.get(message?.dest === dest ? message.body : body);
     const known = this.#words.get(dest);
-    const word = this.#ids.map((id, at) =>
-      id === dest ? number : Math.max(known?.[at] ?? 0, origin?.word[at] ?? 0),
+    const word = this.#arrivals.ids.map((id, at) =>
+      id === dest ? number : Math.max(known?.[at] ?? 0, brought?.[at] ?? 0),
     );
     this.#words.set(dest, word);
-    for (const { body: own } of sent) this.#origins.set(own, { turn, word });
+    for (const { body: own } of sent) this.#carried.set(own, word);
     this.#logs.set(dest, after.log);
     if (body.type === 'ClientRequest' && !this.#requests.has(src))
       this.#requests.set(src, { text: labCommandText(body.command), number });
-    if (!origin || body.type !== 'RequestVoteReply' || !body.voteGranted) return;
-    // A voter's log may grow between its vote and a repetition of it.
-    const voters = this.#votersOf(before);
-    if (!voters.has(src)) voters.set(src, origin.turn.after);
-  }
-
-  #votersOf({ id, currentTerm }: LabNodeState): Map<string, LabNodeState> {
-    const voters = this.#voters.get(`${id} ${currentTerm}`) ?? new Map<string, LabNodeState>();
-    this.#voters.set(`${id} ${currentTerm}`, voters);
-    return voters;
   }
 
   #unfitLeader({ before, after }: LabTurn): Finding | null {
     if (after.role !== 'leader' || before.role === 'leader') return null;
-    const voters = [...this.#votersOf(after).values()];
+    const voters = [...this.#arrivals.votersOf(after).values()];
     const ahead = voters.filter((voter) => !mayVoteFor(voter, before));
     if (!ahead[0] || 2 * (1 + voters.length - ahead.length) > this.#nodes) return null;
     return {
@@ -76,7 +65,10 @@ export class UnsafeSteps {
     };
   }
 
-  /** Half of the nodes block any election without the entry, provided that no log can end in a term between theirs and the leader's. */
+  /**
+   * An entry is safe if all nodes have it. It is also safe if half of them have it, or a later entry, from the leader's
+   * term or the one before. Every majority then has a voter that refuses a candidate without the entry.
+   */
   #earlyCommit({ after: { role, currentTerm, log, commitIndex } }: LabTurn): Finding | null {
     if (role !== 'leader' || commitIndex <= this.#committedTo) return null;
     const copiesAt = (at: number) =>
